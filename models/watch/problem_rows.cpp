@@ -2,6 +2,7 @@
 
 #include "models/base/format.h"
 #include "models/base/time_zone.h"
+#include "models/client/partition_names.h"
 #include "models/diagnosis/diagnosis.h"
 #include "models/watch/text.h"
 
@@ -66,17 +67,54 @@ QString sentenceOfRecord(const Problem& problem, const RowSource& source) {
     return sentenceOf(problem);
 }
 
+/// The finding in one sentence, with %1 for the group, and perhaps %2 for its partitions.
+QString patternOfFinding(const diagnosis::Finding& finding) {
+    using diagnosis::Cause;
+    switch (finding.cause) {
+    case Cause::Stuck:
+        return finding.crashesAtMessage ? Text::tr("%1 keeps crashing at a message in %2.")
+                                        : Text::tr("%1 is stuck in %2.");
+    case Cause::NoMembers:
+        return Text::tr("%1 has no consumer that reads %2.");
+    case Cause::SlowMember:
+        return Text::tr("%1 is falling behind in %2, where a member is slower than the others.");
+    case Cause::HotPartition:
+        return Text::tr("%1 is falling behind in %2 because of a hot partition.");
+    case Cause::Surge:
+        return Text::tr("%1 cannot keep up with a surge in %2.");
+    case Cause::TooSlow:
+        return Text::tr("%1 cannot keep up with %2.");
+    case Cause::Rebalancing:
+        return finding.figures.contains(u"rebalancingMs") ? Text::tr("%1 is stuck in a rebalance.")
+                                                          : Text::tr("%1 keeps rebalancing.");
+    case Cause::OpenTransaction:
+        return Text::tr("%1 is blocked by an open transaction in %2.");
+    case Cause::Unavailable:
+        return Text::tr("%1 is waiting for a broker.");
+    case Cause::Throttled:
+        return Text::tr("%1 may be throttled by a quota.");
+    case Cause::Harmless:
+        return finding.figures[u"reason"].toString() == u"catching-up" ? Text::tr("%1 is catching up.") : QString();
+    case Cause::None:
+    case Cause::Unknown:
+    case Cause::Expired: // Messages that expired have a row of their own.
+        break;
+    }
+    return {};
+}
+
 /// It is empty unless the group's diagnosis is alarming now, or says that it is catching up.
 QString sentenceOfDiagnosis(const Problem& problem, const RowSource& source) {
     if (!problem.isOfProgress() || !source.diagnosisOf)
         return {};
     const auto diagnosis = source.diagnosisOf(problem.subject);
-    const bool isCatchingUp = problem.kind == Problem::Kind::Behind && !isRecovering(problem) &&
-                              diagnosis->progress().figures[u"reason"].toString() == u"catching-up";
-    if (!isAlarming(diagnosis->progress().cause) && !isCatchingUp)
-        return {};
-    // Messages that expired have a row of their own.
-    return Text::tr("%1: %2").arg(problem.subject, diagnosis->progress().sentence);
+    const diagnosis::Finding& finding = diagnosis->progress();
+    const bool mayCatchUp = problem.kind == Problem::Kind::Behind && !isRecovering(problem);
+    const QString pattern = isAlarming(finding.cause) || mayCatchUp ? patternOfFinding(finding) : QString();
+    if (!pattern.contains(u"%2"))
+        return QString(pattern).replace(u"%1"_s, problem.subject);
+    return finding.partitions.isEmpty() ? QString()
+                                        : pattern.arg(problem.subject, client::partitionsText(finding.partitions));
 }
 
 void linkRecords(ProblemRow& row, const QList<Problem>& problems) {

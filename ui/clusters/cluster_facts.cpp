@@ -72,21 +72,6 @@ State stateWithoutAnswer(const ClusterSession& session, const WatchedCluster& cl
     return failed(FactsText::tr("It has not answered since %1.").arg(since), again);
 }
 
-/// "Stalled (2), Dead letters". The list of problems has their sentences.
-QString labelsOf(const models::watch::Attention& attention) {
-    QStringList labels;
-    QHash<QString, qsizetype> counts;
-    for (const auto& row : attention.problems) {
-        if (!counts.contains(row.label))
-            labels.append(row.label);
-        counts[row.label] += row.records.size();
-    }
-    for (QString& label : labels)
-        if (const qsizetype count = counts.value(label); count > 1)
-            label = FactsText::tr("%1 (%2)").arg(label, models::format::count(count));
-    return labels.join(FactsText::tr(", "));
-}
-
 /// It leaves out the diagnosis, which would make the headline too long.
 QString worstOf(const models::watch::ProblemRow& row, const ClusterSession& session) {
     const QList<Problem> open = session.problems()->open(row.kind);
@@ -97,9 +82,9 @@ QString worstOf(const models::watch::ProblemRow& row, const ClusterSession& sess
 State stateOfAttention(const models::watch::Attention& attention) {
     switch (attention.state) {
     case ClusterState::Severe:
-        return {Standing::Troubled, Tone::Bad, u"failed"_s, labelsOf(attention)};
+        return {Standing::Troubled, Tone::Bad, u"failed"_s, attention.summary};
     case ClusterState::Warning:
-        return {Standing::Troubled, Tone::Warn, u"warning"_s, labelsOf(attention)};
+        return {Standing::Troubled, Tone::Warn, u"warning"_s, attention.summary};
     case ClusterState::Unknown:
         return {Standing::Unchecked, Tone::Neutral, u"info"_s, attention.summary};
     case ClusterState::Fine:

@@ -83,14 +83,14 @@ private slots:
         const auto diagnose = [&diagnosed](const QString&) {
             ++diagnosed;
             auto diagnosis = std::make_shared<models::diagnosis::Diagnosis>();
-            diagnosis->findings = {{.cause = models::diagnosis::Cause::Stuck, .sentence = u"This is why."_s}};
+            diagnosis->findings = {{.cause = models::diagnosis::Cause::Stuck, .partitions = {{u"refunds"_s, 0}}}};
             return diagnosis;
         };
         const auto firstRow = [&] {
             return models::watch::attentionOf(cluster.log(), cluster.nowMs, diagnose).problems[0];
         };
         record(cluster, Kind::Stalled, u"group-0"_s, 5);
-        QCOMPARE(firstRow().sentence, u"group-0: This is why."_s);
+        QCOMPARE(firstRow().sentence, u"group-0 is stuck in refunds-0."_s);
         for (int i = 1; i < 999; ++i)
             record(cluster, Kind::Stalled, u"group-%1"_s.arg(i), i == 500 ? 9000 : 5);
         diagnosed = 0;
