@@ -103,6 +103,10 @@ void nameRecentChanges(Diagnosis& diagnosis, const History& history) {
                 nameChange(finding, *change, history.nowMs);
 }
 
+bool advisesUndo(const Finding& finding) {
+    return finding.changeId != 0 && finding.next.command.mid(0, 2).contains(u"undo");
+}
+
 QString guessAtWaiting() {
     return Text::tr(
         "The consumer may be waiting for something else, such as a database, or may be blocked on a message.");

@@ -12,5 +12,7 @@ inventory::GroupScope scopeOf(const History& history);
 void nameRecentChanges(Diagnosis& diagnosis, const History& history);
 /// The sentence for a member that is stuck for no known reason. A change that is named replaces it.
 QString guessAtWaiting();
+/// Whether the finding's next step is to undo the change that it names.
+bool advisesUndo(const Finding& finding);
 
 } // namespace models::diagnosis

@@ -1,5 +1,6 @@
 #include "ui/groups/cause_card.h"
 
+#include "models/diagnosis/recent_changes.h"
 #include "ui/widgets/button.h"
 #include "ui/widgets/label.h"
 
@@ -13,6 +14,8 @@ namespace {
 
 /// The message and the keys have a card of their own, with its own buttons.
 QString stepButtonText(const Finding& finding) {
+    if (advisesUndo(finding))
+        return CauseCard::tr("Undo the change\u2026");
     switch (finding.next.kind) {
     case StepKind::None:
     case StepKind::Message:

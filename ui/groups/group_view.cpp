@@ -337,7 +337,8 @@ void GroupView::showDiagnosis() {
     if (m_oddity && isMessageSuspect() && progress.cause == Cause::Stuck &&
         progress.partitions.contains(m_evidence.partition)) {
         text = stuckHeadline(headline, m_evidence.partition, *m_oddity, m_diagnosis.takenMs);
-        findings.removeOne(progress); // The message is the evidence.
+        if (progress.changeId == 0)
+            findings.removeOne(progress); // The message is the evidence.
     } else if (hasNoOffsets(*shown) && !isAlarming(m_diagnosis.cause())) {
         text = tr("This group has never committed.");
         doubt = tr("Its offsets may also have expired, or been deleted.");

@@ -2,11 +2,13 @@
 #include "models/base/task.h"
 #include "models/changes/change_service.h"
 #include "models/client/admin_types.h"
+#include "models/diagnosis/recent_changes.h"
 #include "models/groups/group_table_model.h"
 #include "models/groups/remove_member.h"
 #include "models/masking/cluster_masks.h"
 #include "models/messages/topic_decoding.h"
 #include "models/session/cluster_session.h"
+#include "ui/changes/undo_recorded.h"
 #include "ui/groups/cause_card.h"
 #include "ui/groups/evidence_card.h"
 #include "ui/groups/group_view.h"
@@ -125,6 +127,13 @@ void GroupView::refreshActions() {
 }
 
 void GroupView::takeStep(const models::diagnosis::Finding& finding) {
+    if (advisesUndo(finding)) {
+        const auto recorded = m_session->changes();
+        const auto change = std::ranges::find(*recorded, finding.changeId, &models::timeline::ClusterChange::id);
+        if (change != recorded->end())
+            changes::undoRecorded(*m_flow, *change);
+        return;
+    }
     if (const auto place = placeOfStep(m_place.cluster, finding); !place.isEmpty())
         return m_context.go(place);
     m_showsOnlyMember = true;

@@ -3,7 +3,6 @@
 #include "embedded-broker/platform/desktop.h"
 #include "models/base/format.h"
 #include "models/changes/change_service.h"
-#include "models/inventory/undo_change.h"
 #include "models/localcluster/broker_action.h"
 #include "models/localcluster/local_cluster_service.h"
 #include "models/localcluster/taken_port.h"
@@ -14,6 +13,7 @@
 #include "models/timeline/timeline.h"
 #include "models/watch/watcher.h"
 #include "ui/changes/change_flow.h"
+#include "ui/changes/undo_recorded.h"
 #include "ui/charts/chart_commands.h"
 #include "ui/charts/period_choice.h"
 #include "ui/charts/time_axis.h"
@@ -143,13 +143,8 @@ void OverviewPage::followCards() {
     connect(m_attention, &AttentionCard::muteWanted, m_session->problems(), &models::problems::ProblemLog::mute);
     connect(m_brokers, &BrokersCard::requested, this, &OverviewPage::carryOut);
     connect(m_brokers, &BrokersCard::selectionChanged, this, &OverviewPage::refreshActions);
-    connect(m_happened, &HappenedCard::undoWanted, this, [this](const models::timeline::ClusterChange& change) {
-        if (!change.isOwn())
-            return m_flow->start(models::inventory::UndoChange{change.id});
-        models::audit::AuditEntry entry; // The flow reads the entry again.
-        entry.id = change.auditId;
-        m_flow->undo(entry);
-    });
+    connect(m_happened, &HappenedCard::undoWanted, this,
+            [this](const models::timeline::ClusterChange& change) { changes::undoRecorded(*m_flow, change); });
     connect(m_events, &EventsCard::filterChanged, this, [this] {
         m_place.view[u"events"_s] = m_events->filter();
         emit locationChanged();

@@ -4,6 +4,7 @@
 #include "models/base/doubt_role.h"
 #include "models/changes/change_service.h"
 #include "models/groups/group_table_model.h"
+#include "models/inventory/inventory.h"
 #include "models/timeline/timeline.h"
 #include "models/workbench/session_target.h"
 #include "tests/support/fake_page_context.h"
@@ -110,6 +111,26 @@ private slots:
         open.page.open({u"here"_s, u"groups"_s, {}, {{u"only"_s, u"behind"_s}}});
         QCOMPARE(open.table(u"Consumer groups"_s)->shownCount(), 1);
         QCOMPARE(open.column(u"Consumer groups"_s, groups::GroupTableModel::VerdictColumn), {u"falling behind"_s});
+    }
+
+    void theAdviceToUndoAChangeHasItsButton() {
+        OpenGroup open(0, 0);
+        const qint64 timeMs = open.session.timeline()->groupOf(u"warehouse"_s)->fromMs;
+        const QString acl = inventory::keyOf({.name = u"orders"_s, .principal = u"User:warehouse"_s});
+        open.session.setChanges({{.id = 7,
+                                  .kind = timeline::ClusterChange::Kind::AclRemoved,
+                                  .items = {{.subject = acl, .fromMs = timeMs, .toMs = timeMs}},
+                                  .fromMs = timeMs,
+                                  .toMs = timeMs,
+                                  .canUndo = true}});
+        open.page.open({u"here"_s, u"groups"_s, {}, {}});
+        open.page.open({u"here"_s, u"groups"_s, u"warehouse"_s, {}});
+        const auto* card = open.page.findChild<ui::groups::CauseCard*>();
+        QTRY_VERIFY2(textOf(*card).contains(u"Undo that change"), qPrintable(textOf(*card)));
+        auto* button = card->findChild<ui::widgets::Button*>();
+        QVERIFY(button->isVisible() && button->text().startsWith(u"Undo the change"));
+        button->click(); // The session is not connected, so the flow answers with a refusal.
+        QTRY_VERIFY(!open.context.notices.isEmpty());
     }
 
     void aStalledPartitionLeadsToItsMessage() {
