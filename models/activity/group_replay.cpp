@@ -191,6 +191,7 @@ public:
             removeGuesses(progress, pastOf(progress.partition), toMs);
             progress.pastEnds = pastEndsOf(pastOf(progress.partition), fromMs, toMs);
         }
+        addLosses(replayed.record, fromMs, toMs);
         replayed.record.departed.removeIf([](const auto& member) { return member.id == kUnknownMemberId; });
         return replayed;
     }
@@ -222,6 +223,15 @@ private:
         if (!partition.isExact() || commit->offset < 0)
             seen.lagCertainty.kind = Certainty::Kind::AtMost;
         m_group.lag += seen.lag;
+    }
+
+    /// The recorder cannot find them, because it is not told where the logs began.
+    void addLosses(timeline::GroupRecord& record, qint64 fromMs, qint64 toMs) const {
+        for (const PartitionPast& partition : m_partitions)
+            for (const timeline::Jump& loss : partition.losses())
+                if (loss.timeMs > fromMs && loss.timeMs <= toMs)
+                    record.jumps.append(loss);
+        std::ranges::stable_sort(record.jumps, {}, &timeline::Jump::timeMs);
     }
 
     /// The judge looks only now and then, but the commits tell exactly when a standstill ended.

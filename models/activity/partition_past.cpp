@@ -94,10 +94,14 @@ bool wasNearLogStart(const past::TopicLog& log, int partition, const QList<past:
     return false;
 }
 
+bool isFarTooLarge(qint64 step, qint64 usual) {
+    constexpr qint64 kTimesLarger = 3, kChanceOffsets = 10;
+    return step > kTimesLarger * usual + kChanceOffsets;
+}
+
 /// Kafka does not record when it deleted a message, so only the size of a step shows a jump.
 QList<std::pair<qint64, qint64>> doubtfulStepsOf(const past::TopicLog& log, int partition,
                                                  const QList<past::Commit>& commits) {
-    constexpr qint64 kTimesLarger = 3, kChanceOffsets = 10;
     const qint64 begin = log.facts.partitions.value(partition).begin;
     const bool wasNear = wasNearLogStart(log, partition, commits);
     QList<std::pair<qint64, qint64>> all, large;
@@ -106,7 +110,7 @@ QList<std::pair<qint64, qint64>> doubtfulStepsOf(const past::TopicLog& log, int 
             continue;
         const qint64 usual = usualStepAround(commits, i);
         all.append({commits[i - 1].timeMs, commits[i].timeMs});
-        if (stepOf(commits, i) > (wasNear ? usual * 3 / 2 + 1 : kTimesLarger * usual + kChanceOffsets))
+        if (wasNear ? stepOf(commits, i) > usual * 3 / 2 + 1 : isFarTooLarge(stepOf(commits, i), usual))
             large.append(all.last());
     }
     // If retention deletes something between every two commits, no step stands out.
@@ -181,6 +185,32 @@ qint64 PartitionPast::cautiousEndAt(qint64 timeMs) const {
 qint64 PartitionPast::endsKnownSinceMs(qint64 timeMs) const {
     const auto known = std::ranges::lower_bound(m_known, timeMs, {}, &std::pair<qint64, qint64>::second);
     return known != m_known.end() && known->first <= timeMs ? known->first : 0;
+}
+
+QList<timeline::Jump> PartitionPast::losses() const {
+    constexpr qint64 kStepsAfterLanding = 2, kLossesApartMaxMs = 15 * series::kMinuteMs;
+    const qint64 begin = m_log->facts.partitions.value(m_partition).begin;
+    if (!wasNearLogStart(*m_log, m_partition, m_commits))
+        return {};
+    // Only a step that lands at the present start of the log proves a jump. It vouches for those that led up to it.
+    QList<timeline::Jump> found;
+    for (qsizetype i = m_commits.size() - 1; i > 0 && stepOf(m_commits, i) >= 0; --i) {
+        const past::Commit &before = m_commits[i - 1], &commit = m_commits[i];
+        if (!found.isEmpty() && found.first().timeMs - commit.timeMs > kLossesApartMaxMs)
+            break;
+        if (before.offset >= begin || stepOf(m_commits, i) == 0)
+            continue;
+        const qint64 usual = usualStepAround(m_commits, i);
+        const bool isJump = usual > 0 && isFarTooLarge(stepOf(m_commits, i), usual);
+        const bool lands = commit.offset >= begin && commit.offset - begin <= kStepsAfterLanding * usual &&
+                           m_log->facts.partitions.value(m_partition).end - commit.offset > commit.offset - begin;
+        if (found.isEmpty() && !(isJump && lands))
+            break;
+        if (isJump)
+            found.prepend({timeline::Jump::Kind::Expired, commit.timeMs, name(), before.offset,
+                           found.isEmpty() ? begin : commit.offset - usual});
+    }
+    return found;
 }
 
 qint64 PartitionPast::resumedMs(qint64 fromMs, qint64 toMs) const {

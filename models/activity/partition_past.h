@@ -3,6 +3,7 @@
 // at the times that were looked up, and only as far as the messages' timestamps say when they arrived. Pure.
 
 #include "models/activity/undated_offsets.h"
+#include "models/timeline/timeline.h"
 
 #include <optional>
 
@@ -34,6 +35,8 @@ public:
 
     /// The times between two commits in which the group may have jumped over messages that retention had deleted.
     [[nodiscard]] const QList<std::pair<qint64, qint64>>& doubtfulSteps() const { return m_doubtfulSteps; }
+    /// The steps among those that were jumps, oldest first. Their lengths leave out a usual step of reading.
+    [[nodiscard]] QList<timeline::Jump> losses() const;
     /// When the last pause ended in which messages waited, if that was within (fromMs, toMs]. Otherwise it is 0.
     [[nodiscard]] qint64 resumedMs(qint64 fromMs, qint64 toMs) const;
 

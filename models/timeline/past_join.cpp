@@ -57,12 +57,20 @@ void joinMembers(GroupRecord& watched, const GroupRecord& past, const Seam& seam
     seam.take(watched.membersChangedMs, past.membersChangedMs);
 }
 
+bool isSameJump(const Jump& a, const Jump& b) {
+    return a.kind == b.kind && a.partition == b.partition && a.from < b.to && b.from < a.to;
+}
+
 void joinJumps(GroupRecord& watched, const GroupRecord& past, const Seam& seam) {
     QList<Jump> jumps = past.jumps;
+    jumps.removeIf([&watched](const Jump& loss) { // The past only estimates a loss that was also watched.
+        return loss.kind == Jump::Kind::Expired &&
+               std::ranges::any_of(watched.jumps, [&loss](const Jump& each) { return isSameJump(each, loss); });
+    });
     for (const Jump& jump : std::as_const(watched.jumps)) {
         if (jump.timeMs <= seam.startMs || jump.timeMs > seam.seamMs)
             continue;
-        if (jump.kind == Jump::Kind::Expired) // The past does not tell what retention had deleted.
+        if (jump.kind == Jump::Kind::Expired) // The past tells only some of what retention had deleted.
             jumps.append(jump);
         else if (std::ranges::count(past.jumps, jump.partition, &Jump::partition) == 0)
             jumps.append({jump.kind, seam.startMs, jump.partition, jump.from, jump.to});
@@ -185,10 +193,7 @@ bool hasCommitOf(const GroupRecord& past, const Jump& jump) {
 /// The commit of a member that no poll saw looks like a tool's.
 void takeBackSkips(GroupRecord& watched, const GroupRecord& past) {
     watched.jumps.removeIf([&past, all = watched.jumps](const Jump& jump) {
-        const auto confirms = [&jump](const Jump& each) {
-            return each.kind == jump.kind && each.partition == jump.partition && each.from < jump.to &&
-                   jump.from < each.to;
-        };
+        const auto confirms = [&jump](const Jump& each) { return isSameJump(each, jump); };
         // A consumer that has lost messages may continue at the end, which only the watching can tell.
         const auto isItsLoss = [&jump](const Jump& each) {
             return each.kind == Jump::Kind::Expired && each.partition == jump.partition && each.timeMs == jump.timeMs;

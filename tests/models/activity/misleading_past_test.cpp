@@ -94,10 +94,11 @@ private slots:
     // Two messages a second arrive, the group reads one in two seconds, and retention keeps three minutes.
     void aGroupThatRetentionOvertakesGetsNoSurgeAndNoReadingForIt() {
         m_group->write(tests::ModelOffsets::every(500, at(0), at(20)));
-        qint64 position = 0;
+        qint64 position = 0, lost = 0;
         for (qint64 timeMs = at(0) + 4000; timeMs <= at(20); timeMs += 4000) {
             if ((timeMs - at(0)) % 32'000 == 0)
                 m_group->log().begin = std::max<qint64>(0, (timeMs - at(3)) / 500);
+            lost += std::max<qint64>(0, m_group->log().begin - position);
             position = std::max(position, m_group->log().begin) + 2;
             m_group->commit(timeMs, position);
         }
@@ -112,6 +113,18 @@ private slots:
             QCOMPARE_LE(std::abs(offset - (timeMs - at(0)) / 500), 1);
         const timeline::Trail& commits = progress.commits;
         QCOMPARE_LE(commits.last() - commits.points.first().offset, (commits.lastMs() - commits.firstMs()) / 2000 + 2);
+        qint64 found = 0;
+        for (const timeline::Jump& jump : past.record.jumps)
+            found += jump.kind == timeline::Jump::Kind::Expired ? jump.to - jump.from : 0;
+        QVERIFY2(found <= lost && found >= lost * 9 / 10, qPrintable(u"%1 of %2"_s.arg(found).arg(lost)));
+    }
+
+    void aLargeStepOverMessagesThatWereDeletedLaterIsNoLoss() {
+        m_group->run(at(0), at(5));
+        m_group->run(at(5), at(8), false);
+        m_group->run(at(8), at(20));
+        m_group->log().begin = 450;
+        QCOMPARE(pastUntil(at(20)).record.jumps.size(), 0);
     }
 };
 
