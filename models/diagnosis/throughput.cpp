@@ -313,8 +313,11 @@ std::optional<Surge> surgeBehind(const Examination& examination, const Readers& 
 }
 
 void addSurge(Examination& examination, const Readers& behind, const QList<Reader>& readers, const Surge& surge) {
+    // The readers may have coped with the first minutes of the rise, or have fallen behind before it.
+    const qint64 fellBehindMs = behindSinceMs(behind);
+    const qint64 sinceMs = fellBehindMs > 0 ? fellBehindMs : surge.sinceMs;
     const Partitions shown =
-        examination.explain(laggingOf(examination, behind), Cause::Surge, Text::tr("falling behind"), surge.sinceMs);
+        examination.explain(laggingOf(examination, behind), Cause::Surge, Text::tr("falling behind"), sinceMs);
     if (shown.isEmpty())
         return;
     const Partitions load = loadOf(examination, behind);
@@ -331,7 +334,7 @@ void addSurge(Examination& examination, const Readers& behind, const QList<Reade
                     .figures = {{u"writtenPerSecond"_s, surge.now},
                                 {u"earlierWrittenPerSecond"_s, surge.before},
                                 {u"readPerSecond"_s, read}},
-                    .sinceMs = surge.sinceMs};
+                    .sinceMs = sinceMs};
     finding.evidence += u' ' + (read >= 0.9 * surge.before
                                     ? Text::tr("The group reads %1, which was enough before.")
                                     : Text::tr("The group reads %1, which would not have been enough before either."))

@@ -62,10 +62,14 @@ void judgeLocalProcesses(const Round& round) {
             losses.append({.kind = MessagesLost,
                            .subject = QString::number(node.id),
                            .isSevere = true,
+                           .beganEarlier = isAfterBreak(round),
                            .details = {{u"report"_s, node.loss}}});
     }
     if (const auto& registry = round.local->registry; registry && registry->state == NodeState::Crashed)
-        registries.append({.kind = RegistryDown, .isSevere = true, .details = {{u"logFile"_s, registry->logFile}}});
+        registries.append({.kind = RegistryDown,
+                           .isSevere = true,
+                           .beganEarlier = isAfterBreak(round),
+                           .details = {{u"logFile"_s, registry->logFile}}});
     round.log.reportAll(MessagesLost, losses, round.nowMs);
     round.log.reportAll(RegistryDown, registries, round.nowMs);
 }

@@ -15,13 +15,16 @@ using session::SessionState;
 namespace {
 
 void judgeConnection(const Round& round) {
-    constexpr qint64 kNoticedWithinMs = 90'000;
+    constexpr qint64 kNoticedWithinMs = 90'000, kTriedAgainMs = 30'000;
     constexpr auto kKind = Problem::Kind::Unreachable;
     const session::ClusterSession& session = round.session;
     const bool isLost = (session.state() == SessionState::Stale || session.state() == SessionState::Failed) &&
                         session.stateError().code != ErrorCode::Locked;
     if (const auto why = whyNotConnected(session, round.nowMs); why && !isLost)
         return round.log.setUnchecked(kKind, {*why});
+    // The session's state is from before a sleep until it has had time to try again.
+    if (isLost && round.nowMs - round.wokeMs < kTriedAgainMs && round.log.find(kKind, {}) != nullptr)
+        return round.log.setUnchecked(kKind, {awaitedAnswer()});
     round.log.setUnchecked(kKind, {});
     if (!isLost)
         return round.log.reportFine(kKind, {}, round.nowMs);
@@ -37,13 +40,15 @@ void judgeConnection(const Round& round) {
 
 void judgeQuorum(const Round& round, const session::ClusterHealth& health) {
     constexpr auto kKind = Problem::Kind::NoQuorum;
+    constexpr qint64 kJudgedWithinMs = 90'000; // A quorum that does not answer is given time for an election.
     const session::QuorumStatus& quorum = health.quorum;
     if (quorum.state == session::QuorumState::HasLeader) {
         round.log.reportFine(kKind, {}, round.nowMs);
     } else if (quorum.state == session::QuorumState::Lost) {
         Problem problem{.kind = kKind,
                         .isSevere = true,
-                        .beganEarlier = isAfterBreak(round),
+                        .beganEarlier =
+                            isAfterBreak(round) || round.nowMs - round.session.timeline()->resumedMs < kJudgedWithinMs,
                         .details = {{u"reason"_s, quorum.reason}}};
         const auto canBeStarted = [](const Problem& broker) { return broker.details.value(u"command"_s) == u"start"; };
         if (std::ranges::any_of(round.log.open(Problem::Kind::BrokerDown), canBeStarted))

@@ -23,6 +23,7 @@ struct Round {
     const CheckResults& checks;
     std::optional<localcluster::LocalCluster> local = {}; ///< Only a running local cluster has it.
     qint64 nowMs = 0;
+    qint64 wokeMs = 0; ///< The time of the first round after the last sleep, or 0.
 };
 
 /// The connection, the quorum and the partitions.

@@ -71,7 +71,12 @@ struct Watcher::Private {
     }
 
     void runJudges(qint64 nowMs, bool hasObserved) {
+        constexpr qint64 kSleepMinMs = 90'000;
         const QScopedValueRollback judging(isJudging, true);
+        if (const qint64 beforeMs = std::exchange(judgedMs, nowMs); beforeMs > 0 && nowMs - beforeMs > kSleepMinMs)
+            wokeMs = nowMs;
+        else if (wokeMs > nowMs) // The clock was set back.
+            wokeMs = 0;
         const auto local = localCluster();
         // Brokers that Samsa itself has paused are no fault.
         if (local && local->pause != localcluster::Pause::None)
@@ -81,7 +86,8 @@ struct Watcher::Private {
             changes.poll();
         }
         const CheckResults checked = results();
-        const Round round{*session, *session->problems(), checked, local && local->up ? local : std::nullopt, nowMs};
+        const Round round{*session, *session->problems(), checked, local && local->up ? local : std::nullopt, nowMs,
+                          wokeMs};
         judgeBrokers(round);
         judgeCluster(round);
         if (round.log.isReading())
@@ -125,6 +131,8 @@ struct Watcher::Private {
     diagnosis::LossJudge lossJudge;
     diagnosis::SilenceJudge silenceJudge;
     QTimer timer; ///< It starts a round if the session has had no news for a second.
+    qint64 judgedMs = 0;
+    qint64 wokeMs = 0;
     bool isJudging = false;
 };
 

@@ -67,6 +67,16 @@ struct Topic {
         return kStartMs + (tick - endsAfterTicks.begin()) * kTickMs;
     }
 
+    [[nodiscard]] bool isResent(int partition, qint64 offset) const {
+        const auto holds = [offset](const auto& range) { return offset >= range.first && offset < range.second; };
+        return partition == 0 && std::ranges::any_of(resent, holds);
+    }
+
+    /// The messages of a tick are stamped just before it, unless they were resent.
+    [[nodiscard]] qint64 timestampMs(int partition, qint64 offset) const {
+        return arrivalMs(partition, offset) - 1 - (isResent(partition, offset) ? 3 * kHourMs : 0);
+    }
+
     /// How many resent messages may have arrived in that time, as far as their neighbours' timestamps tell.
     [[nodiscard]] qint64 undatedIn(const Span& span) const {
         qint64 count = 0;
@@ -122,7 +132,7 @@ enum class Fault {
     OldCertificate,
     TaskFailed,
     LettersFailed,
-    BackupFailed,
+    BackupMissing,
     LogDamaged,
     RegistryCrashed,
 };

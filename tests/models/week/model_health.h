@@ -69,7 +69,7 @@ inline models::watch::CheckResults checksOf(const ModelCluster& model) {
     checks.backups.emplace().append({.place = u"/backups"_s,
                                      .topics = {u"*"_s},
                                      .savedMs = model.nowMs / kDayMs * kDayMs,
-                                     .hasFailed = has(Fault::BackupFailed)});
+                                     .isMissing = has(Fault::BackupMissing)});
     using Disks = QList<models::wire::DiskUsage>;
     checks.disks.emplace().append({u"2"_s, Disks{{u"/data"_s, false, 100, has(Fault::DiskFull) ? 10 : 40}}});
     using Chain = QList<models::wire::CertificateExpiry>;

@@ -1,6 +1,5 @@
 #pragma once
-// What the model of a cluster answers when Samsa asks about its past. The messages of a tick are stamped just before
-// it, unless they were resent.
+// What the model of a cluster answers when Samsa asks about its past.
 
 #include "models/activity/reconstructor.h"
 #include "tests/models/week/model_cluster.h"
@@ -53,7 +52,7 @@ public:
                     : firstStampedFrom(topic, p, std::max(topic.begins.at(p), topic.endsAfterTicks[tick].at(p)),
                                        query.timestampMs);
             const bool exists = offset >= topic.begins.at(p) && offset < topic.ends.at(p);
-            results.append({query.partition, exists ? offset : -1, exists ? timestampOf(topic, p, offset) : -1, {}});
+            results.append({query.partition, exists ? offset : -1, exists ? topic.timestampMs(p, offset) : -1, {}});
         }
         return results;
     }
@@ -65,7 +64,7 @@ public:
             const Topic& topic = *m_model.topics.constFind(partition.topic);
             auto& timestamps = samples.emplaceBack(models::past::Sample{partition}).timestamps;
             for (qint64 offset = first; offset < std::min(first + 5, topic.ends.at(partition.partition)); ++offset)
-                timestamps.append({offset, timestampOf(topic, partition.partition, offset)});
+                timestamps.append({offset, topic.timestampMs(partition.partition, offset)});
         }
         return samples;
     }
@@ -73,28 +72,17 @@ public:
     void cancel() override {}
 
 private:
-    static constexpr qint64 kResentAgeMs = 3 * kHourMs;
-
-    static bool isResent(const Topic& topic, int partition, qint64 offset) {
-        const auto holds = [offset](const auto& range) { return offset >= range.first && offset < range.second; };
-        return partition == 0 && std::ranges::any_of(topic.resent, holds);
-    }
-
     static qint64 newestOf(const Topic& topic, int partition) {
         qint64 offset = topic.ends.at(partition) - 1;
-        while (isResent(topic, partition, offset))
+        while (topic.isResent(partition, offset))
             --offset;
         return offset;
     }
 
     static qint64 firstStampedFrom(const Topic& topic, int partition, qint64 offset, qint64 timeMs) {
-        while (isResent(topic, partition, offset) && timestampOf(topic, partition, offset) < timeMs)
+        while (topic.isResent(partition, offset) && topic.timestampMs(partition, offset) < timeMs)
             ++offset;
         return offset;
-    }
-
-    static qint64 timestampOf(const Topic& topic, int partition, qint64 offset) {
-        return topic.arrivalMs(partition, offset) - 1 - (isResent(topic, partition, offset) ? kResentAgeMs : 0);
     }
 
     const ModelCluster& m_model;

@@ -175,12 +175,22 @@ private:
             m_view.setMinIsr(topic, 2, now.steadyMs);
     }
 
+    void countBacklogs(qint64 nowMs) {
+        QList<wire::BacklogPart> parts;
+        for (const auto& [partition, from, to, bytesMax] : m_view.takeBacklogQueries({}, nowMs).value(1)) {
+            const Topic& topic = *m_model.topics.constFind(partition.topic);
+            parts.append({partition, from, to, to - from, topic.timestampMs(partition.partition, from)});
+        }
+        m_view.setBacklog(parts, nowMs);
+    }
+
     void publish(const Answers& answers, const ClockWatch::Stamp& now, const timeline::Moment& moment) {
         const qint64 nowNs = now.steadyMs * 1'000'000;
         m_view.setOffsets(answers.begins, client::OffsetAt::Earliest, nowNs, moment);
         m_view.setOffsets(answers.ends, client::OffsetAt::Latest, nowNs, moment);
         for (const client::Node& broker : answers.metadata.brokers)
             m_view.setCoordinatedGroups(broker.id, broker.id == 1 ? answers.groups : wire::CoordinatedGroups(), moment);
+        countBacklogs(now.wallMs);
         auto brokers = m_view.brokers(nowNs);
         auto topics = m_view.topics(nowNs);
         m_view.recorder().noteTopics(topics, now.wallMs);

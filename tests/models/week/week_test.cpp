@@ -49,7 +49,7 @@ QList<std::pair<Kind, QString>> problemsOf(Fault fault) {
         {Fault::OldCertificate, {{Kind::Certificate, u"CN=kafka"_s}}},
         {Fault::TaskFailed, {{Kind::ConnectorFailed, u"sink"_s}}},
         {Fault::LettersFailed, {{Kind::DeadLetters, u"orders.DLT"_s}}},
-        {Fault::BackupFailed, {{Kind::Backup, u"/backups"_s}}},
+        {Fault::BackupMissing, {{Kind::Backup, u"/backups"_s}}},
         {Fault::LogDamaged, {{Kind::MessagesLost, u"2"_s}}},
         {Fault::RegistryCrashed, {{Kind::RegistryDown, {}}}}};
     return all[fault];
@@ -216,6 +216,13 @@ private:
         breakGroup(id, Mode::Stuck, Kind::Stalled, minutes(20, 40));
     }
 
+    /// The first restart may be a deployment, and only two that are missing show that it was the last.
+    void keepRestarting() {
+        Planted& planted = breakGroup(u"shipping"_s, Mode::Restarting, Kind::Rebalancing, minutes(30, 50));
+        planted.startsWithinMs = 2 * kMinuteMs + kPollMaxMs;
+        planted.endsWithinMs += 2 * kMinuteMs;
+    }
+
     /// The problem lasts until the group has worked off most of its backlog.
     void slowDown(const QString& id, double speed, qint64 ms) {
         Group& group = m_model.groups[id];
@@ -321,8 +328,7 @@ private:
             breakGroup(shipping, Mode::Stopped, Kind::Stopped, minutes(20, 50));
             return;
         case Incident::Restarts:
-            breakGroup(shipping, Mode::Restarting, Kind::Rebalancing, minutes(30, 50));
-            return;
+            return keepRestarting();
         case Incident::Slowness:
             return slowDown(shipping, 10, minutes(30, 50));
         case Incident::Overtaking:
@@ -369,7 +375,7 @@ private:
             m_model.fault = Fault::None;
             span.toMs = m_model.nowMs;
         });
-        if (fault == Fault::NetworkDown)
+        if (fault == Fault::NetworkDown || fault == Fault::LeaderLost)
             m_figures.disturbed.append({span.fromMs - kPollMaxMs, m_model.nowMs + 2 * kPollMaxMs});
         for (const auto& [kind, subject] : problemsOf(fault)) {
             m_problems.planted.append({kind, subject, span});
