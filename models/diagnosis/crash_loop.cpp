@@ -144,7 +144,7 @@ bool findCrashLoop(Examination& examination) {
     if (candidates.isEmpty())
         return false;
     const Reader group = measureReader(history, nullptr, examination.all());
-    const qint64 patienceMs = std::max(stuckAfterMs(group, {}), usualPauseMs(examination) * 5 / 4);
+    const qint64 patienceMs = std::max(stuckAfterMs(history, group, {}), usualPauseMs(examination) * 5 / 4);
     // A topic that the members no longer subscribe to stands still too, whoever comes and goes.
     const auto isLeftOver = [&](const PartitionHistory& each) {
         return examination.member(each.memberId) == nullptr && each.ownerSinceMs <= watchedFromMs(history) + 3000 &&
