@@ -137,7 +137,8 @@ public:
         for (const past::TopicLog& topic : m_topics) {
             const Reconstruction written = past::writtenIn(m_topics, past::partitionsOf(topic), m_past.period);
             m_past.series.insert(timeline::Timeline::writtenKey(m_log.group, topic.topic), written);
-            if (std::ranges::count(written.pieces, Source::Approximate, &Piece::source) > 0)
+            // Timestamps that are out of order make a count approximate too, but each offset is still a message.
+            if (topic.isTransactional || past::mayBeCompacted(topic))
                 m_inexactTopics.insert(topic.topic);
         }
     }
