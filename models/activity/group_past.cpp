@@ -138,7 +138,7 @@ public:
             const Reconstruction written = past::writtenIn(m_topics, past::partitionsOf(topic), m_past.period);
             m_past.series.insert(timeline::Timeline::writtenKey(m_log.group, topic.topic), written);
             // Timestamps that are out of order make a count approximate too, but each offset is still a message.
-            if (topic.isTransactional || past::mayBeCompacted(topic))
+            if (topic.isTransactional || topic.hasGaps || topic.facts.isCompacted.value_or(true))
                 m_inexactTopics.insert(topic.topic);
         }
     }
