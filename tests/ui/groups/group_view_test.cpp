@@ -116,10 +116,14 @@ private slots:
     void theAdviceToUndoAChangeHasItsButton() {
         OpenGroup open(0, 0);
         const qint64 timeMs = open.session.timeline()->groupOf(u"warehouse"_s)->fromMs;
-        const QString acl = inventory::keyOf({.name = u"orders"_s, .principal = u"User:warehouse"_s});
+        const timeline::ClusterChange::Item quota{.subject = inventory::subjectOf({{u"client-id"_s, u"warehouse-1"_s}}),
+                                                  .name = u"consumer_byte_rate"_s,
+                                                  .after = u"10"_s,
+                                                  .fromMs = timeMs,
+                                                  .toMs = timeMs};
         open.session.setChanges({{.id = 7,
-                                  .kind = timeline::ClusterChange::Kind::AclRemoved,
-                                  .items = {{.subject = acl, .fromMs = timeMs, .toMs = timeMs}},
+                                  .kind = timeline::ClusterChange::Kind::Quota,
+                                  .items = {quota},
                                   .fromMs = timeMs,
                                   .toMs = timeMs,
                                   .canUndo = true}});
