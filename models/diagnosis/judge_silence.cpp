@@ -36,10 +36,8 @@ QList<Rise> risesOf(const timeline::TopicRecord& record) {
 }
 
 /// The messages a second in the last minutes before `untilMs`, or 0 if one of them had none. A long rise was not
-/// watched or has been thinned, so it shows neither traffic nor a pause, and its minutes are passed over. If Samsa has
-/// watched fewer minutes, the `earlier` messages, which it found at `firstSeenMs`, must be enough to fill the others.
-double steadyRateOf(const QList<Rise>& rises, qint64 untilMs, qint64 firstSeenMs, qint64 earlier) {
-    constexpr int kWatchedMinutesMin = 3;
+/// watched or has been thinned, so it shows neither traffic nor a pause, and its minutes are passed over.
+double steadyRateOf(const QList<Rise>& rises, qint64 untilMs) {
     constexpr qint64 kMinutesMax = 180;
     struct Minute {
         double messages = 0;
@@ -58,15 +56,14 @@ double steadyRateOf(const QList<Rise>& rises, qint64 untilMs, qint64 firstSeenMs
     }
     int busy = 0;
     double messages = 0;
-    for (qint64 i = 0; i < kMinutesMax && busy < kBusyMinutes && untilMs - i * kBusyMinuteMs > firstSeenMs; ++i) {
-        if (!minutes[i].isBusy && !minutes[i].isUnwatched)
-            return 0;
-        messages += minutes[i].messages;
-        busy += minutes[i].isBusy ? 1 : 0;
+    for (const Minute& minute : std::as_const(minutes)) {
+        if (!minute.isBusy && !minute.isUnwatched)
+            break;
+        messages += minute.messages;
+        if (minute.isBusy && ++busy == kBusyMinutes)
+            return messages * 1000 / (kBusyMinutes * kBusyMinuteMs);
     }
-    if (busy < kWatchedMinutesMin || static_cast<double>(earlier) < messages / busy * (kBusyMinutes - busy))
-        return 0;
-    return messages * 1000 / static_cast<double>(std::min(busy * kBusyMinuteMs, untilMs - firstSeenMs));
+    return 0;
 }
 
 /// Whether an earlier pause suggests that the silence after `lastMessageMs` is ordinary. The lull of each night does
@@ -107,17 +104,14 @@ SilenceJudge::Expectation SilenceJudge::expectationOf(const Hearing& hearing, co
     constexpr qint64 kTimesThePause = 3;
     constexpr qint64 kRememberedMs = 8 * 86'400'000LL; // A weekend's lull comes again after seven days.
     const QList<Rise> rises = risesOf(record);
-    qint64 watchedFromMs = lastMessageMs, earlier = 0;
-    for (const timeline::Log& log : record.partitions) {
-        if (log.ends.isEmpty())
-            continue;
-        watchedFromMs = std::min(watchedFromMs, log.ends.firstMs());
-        earlier += log.ends.points.first().offset;
-    }
-    const double perSecond = steadyRateOf(rises, lastMessageMs, watchedFromMs, earlier);
+    const double perSecond = steadyRateOf(rises, lastMessageMs);
     if (perSecond < kBusyPerSecond)
         return {lastMessageMs};
-    qint64 pauseMs = longestPrecedentMs(rises, watchedFromMs, lastMessageMs);
+    qint64 firstSeenMs = lastMessageMs;
+    for (const timeline::Log& log : record.partitions)
+        if (!log.ends.isEmpty())
+            firstSeenMs = std::min(firstSeenMs, log.ends.firstMs());
+    qint64 pauseMs = longestPrecedentMs(rises, firstSeenMs, lastMessageMs);
     for (const Problem& earlier : hearing.problems.ended(lastMessageMs - kRememberedMs, lastMessageMs)) {
         const qint64 endMs = earlier.endedEarlier ? earlier.seenMs : earlier.endMs;
         if (earlier.kind == Problem::Kind::Silent && earlier.subject == topic &&

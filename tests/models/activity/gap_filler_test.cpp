@@ -159,6 +159,25 @@ private slots:
             tests::ModelOffsets::every(1000, at(-40), at(-35)) + tests::ModelOffsets::every(1000, at(25), at(45));
         QCOMPARE(silencesOf(cluster).size(), 0);
     }
+
+    void aTopicThatWasWatchedBrieflyIsSilentOnlyIfItWasBusyBefore() {
+        using tests::ModelOffsets;
+        m_group->write(ModelOffsets::every(1000, at(40), at(64)));
+        JudgedCluster cluster;
+        auto& topic = cluster.readers[m_group->name] = {.written = 1, .hasGroup = false, .end = 1200};
+        cluster.run(240);
+        topic.written = 0;
+        cluster.run(340);
+        QCOMPARE(cluster.records(), QString());
+        const auto silences = silencesOf(cluster);
+        QCOMPARE(silences.size(), 1);
+        QCOMPARE(qRound(silences.first().amount), 1);
+
+        // Now the earlier messages are one load, long ago.
+        m_group->log().timestamps =
+            ModelOffsets::every(50, at(-40), at(-39)) + ModelOffsets::every(1000, at(60), at(64));
+        QCOMPARE(silencesOf(cluster).size(), 0);
+    }
 };
 
 SAMSA_TEST(GapFillerTest)

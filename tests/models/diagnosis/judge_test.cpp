@@ -211,17 +211,6 @@ private slots:
         QCOMPARE(cluster.records(), u"silent a ended");
     }
 
-    void aTopicThatWasBusyBeforeSamsaWatchedIsSilentToo() {
-        JudgedCluster cluster;
-        auto& topic = cluster.readers[m_name];
-        cluster.sleep(900);
-        cluster.run(480);
-        topic.written = 0;
-        cluster.run(340);
-        QCOMPARE(cluster.records(), u"silent a");
-        QCOMPARE(qRound(cluster.openProblem().amount), 10);
-    }
-
     void aGroupThatKeepsLosingMessagesNeverRecovers() {
         JudgedCluster cluster;
         auto& reader = cluster.readers[m_name] = {.written = 20, .speed = 5};
