@@ -116,6 +116,25 @@ Result<QList<Filling>> readTopicGaps(PastJob& job, const QStringList& topics) {
     return fillings;
 }
 
+Result<QList<Filling>> readTrafficGaps(PastJob& job, const QStringList& topics) {
+    const auto gaps = gapsIn(watchedPieces(job, {clusterKey()}).value(clusterKey()), job.period, job.watchedSinceMs);
+    if (gaps.isEmpty())
+        return {};
+    QList<qint64> timesMs;
+    for (const past::Period& gap : gaps | std::views::reverse)
+        timesMs += gap.boundaries();
+    const past::TopicLogs logs = TRY(job.reconstructor->readTopics(topics, timesMs, job.budget));
+    QList<client::TopicPartition> partitions;
+    for (const past::TopicLog& log : logs) {
+        partitions += past::partitionsOf(log);
+        job.mayKnowMoreLater = job.mayKnowMoreLater || past::mayKnowMoreLater(log);
+    }
+    QList<Filling> fillings;
+    for (const past::Period& gap : gaps)
+        fillings.append({clusterKey(), gap.fromMs, gap.toMs, past::writtenIn(logs, partitions, gap)});
+    return fillings;
+}
+
 Result<void> readGroupGaps(PastJob& job, const GroupGaps& gaps) {
     const series::SeriesKey key = timeline::Timeline::writtenKey(gaps.group);
     const Pieces watched = watchedPieces(job, {key}, kRhythmShowsMs).value(key);

@@ -42,6 +42,8 @@ bool wasWatchedThroughout(const problems::Problem& problem, const series::Pieces
 
 Result<TopicActivity> readActivity(PastJob& job, const QString& topic);
 Result<QList<Filling>> readTopicGaps(PastJob& job, const QStringList& topics);
+/// The same for the cluster's traffic, which is the sum of these topics.
+Result<QList<Filling>> readTrafficGaps(PastJob& job, const QStringList& topics);
 
 struct GroupGaps {
     QString group = {};

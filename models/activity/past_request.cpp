@@ -25,7 +25,7 @@ namespace {
 
 constexpr std::chrono::seconds kRetryAfter(15);
 
-enum class View { None, Topic, Group, Lines };
+enum class View { None, Topic, Group, Lines, ClusterTraffic };
 
 /// What has been read of one topic's or group's series.
 struct Done {
@@ -55,12 +55,35 @@ std::optional<Error> failureOf(const PastJob& job, const Result<T>& result) {
     return hasFailed ? std::optional(result.error()) : std::nullopt;
 }
 
+past::Budget budgetOf(View view) {
+    if (view == View::ClusterTraffic)
+        return {.limit = {.requests = 600, .bytes = 4'000'000}, .checksCounts = false};
+    return view == View::Group ? past::Budget::ofGroup() : past::Budget::ofOverview();
+}
+
+/// The topics that the watched traffic counts, or none if their partitions are too many for the budget.
+QStringList topicsOfTraffic(const session::TopicsSnapshot& topics) {
+    constexpr qsizetype kPartitionsMax = 2000;
+    QStringList names;
+    qsizetype partitions = 0;
+    for (const session::Topic& topic : topics.topics) {
+        if (topic.internal || topic.error)
+            continue;
+        names.append(topic.name);
+        partitions += topic.partitions.size();
+    }
+    return partitions <= kPartitionsMax ? names : QStringList();
+}
+
 } // namespace
 
 struct PastRequest::Private {
     void want(View wantedView, const QStringList& wantedTopics, const QStringList& wantedGroups, qint64 fromMs,
               qint64 toMs) {
-        const past::Period wanted = past::Period::rounded(fromMs, toMs);
+        constexpr int kCoarseSteps = 60;
+        const past::Period wanted = wantedView == View::ClusterTraffic
+                                        ? past::Period::rounded(fromMs, toMs, kCoarseSteps)
+                                        : past::Period::rounded(fromMs, toMs);
         const bool isOtherSubject = (wantedView == View::Topic && wantedTopics != topics) ||
                                     (wantedView == View::Group && wantedGroups != groups);
         if (wantedView != view || isOtherSubject || wanted.stepMs != period.stepMs) {
@@ -80,7 +103,7 @@ struct PastRequest::Private {
     }
 
     void restart() {
-        budget = view == View::Group ? past::Budget::ofGroup() : past::Budget::ofOverview();
+        budget = budgetOf(view);
         budget.allowsTieredStorage = allowsTieredStorage;
         renewal.setRemainingTime(10min);
         retry = {};
@@ -156,6 +179,8 @@ struct PastRequest::Private {
             renewal.setRemainingTime(10min);
             budget.spent = {};
         }
+        if (view == View::ClusterTraffic)
+            return isDone(clusterKey(), timeline.resumedMs) ? conclude() : startClusterTraffic();
         done.removeIf([this](const auto& it) {
             return it->error && !topics.contains(it.key().entity) && !groups.contains(it.key().entity);
         });
@@ -237,12 +262,29 @@ struct PastRequest::Private {
         setState(State::Reading);
         run(
             jobFor(keys, session->timeline()->resumedMs), [names](PastJob& job) { return readTopicGaps(job, names); },
-            [this, keys](const PastJob& job, const Result<QList<Filling>>& fillings) {
-                for (const Filling& each : fillings.value_or(QList<Filling>()))
-                    session->metrics()->fill(each.key, each.fromMs, each.toMs, each.series);
-                for (const auto& key : keys)
-                    noteDone(key, job, failureOf(job, fillings));
+            [this, keys](const PastJob& job, const auto& fillings) { takeFillings(keys, job, fillings); });
+    }
+
+    void startClusterTraffic() {
+        const QStringList names = session->topics() ? topicsOfTraffic(*session->topics()) : QStringList();
+        if (names.isEmpty())
+            return;
+        setState(State::Reading);
+        run(
+            jobFor({clusterKey()}, session->timeline()->resumedMs),
+            [names](PastJob& job) { return readTrafficGaps(job, names); },
+            [this](const PastJob& job, const auto& fillings) {
+                takeFillings({clusterKey()}, job, fillings);
+                reconstructor.reset(); // Nothing else is due, so its connections are closed.
             });
+    }
+
+    void takeFillings(const QList<series::SeriesKey>& keys, const PastJob& job,
+                      const Result<QList<Filling>>& fillings) {
+        for (const Filling& each : fillings.value_or(QList<Filling>()))
+            session->metrics()->fill(each.key, each.fromMs, each.toMs, each.series);
+        for (const auto& key : keys)
+            noteDone(key, job, failureOf(job, fillings));
     }
 
     /// The groups that are due share what is left of the budget.
@@ -364,6 +406,10 @@ void PastRequest::wantGroup(const QString& group, qint64 fromMs, qint64 toMs) {
 
 void PastRequest::wantLines(const QStringList& topics, const QStringList& groups, qint64 fromMs, qint64 toMs) {
     m_private->want(View::Lines, topics, groups, fromMs, toMs);
+}
+
+void PastRequest::wantClusterTraffic(qint64 fromMs, qint64 toMs) {
+    m_private->want(View::ClusterTraffic, {}, {}, fromMs, toMs);
 }
 
 void PastRequest::pause() {

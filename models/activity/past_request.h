@@ -42,6 +42,9 @@ public:
     void wantGroup(const QString& group, qint64 fromMs, qint64 toMs);
     /// Messages a second of the topics, and the same as wantGroup() of the groups, within one smaller budget.
     void wantLines(const QStringList& topics, const QStringList& groups, qint64 fromMs, qint64 toMs);
+    /// Messages a second of the whole cluster, in coarse steps and within a small budget. A cluster with thousands of
+    /// partitions is not asked.
+    void wantClusterTraffic(qint64 fromMs, qint64 toMs);
     /// Stops reading until something is wanted again.
     void pause();
     /// Stops reading until resume() is called, or another topic, group or length of period is wanted.

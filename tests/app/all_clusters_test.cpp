@@ -1,5 +1,6 @@
 // The page of all clusters in the real window.
 #include "models/problems/problem_log.h"
+#include "models/series/metrics_store.h"
 #include "tests/app/workspace_rig.h"
 #include "tests/support/session_filler.h"
 #include "tests/support/test_registry.h"
@@ -152,6 +153,32 @@ private slots:
             UNTIL(says(rig, u"remote"_s, u"Fullest disk"_s));
             pressEnterOn(row(rig, u"remote"_s));
             REQUIRE(rig.main().place().cluster == keyOf(rig, u"remote"_s));
+            samsa(u"cluster down dev"_s);
+        });
+    }
+
+    void theTrafficLineReadsUnwatchedTime() {
+        Rig::attempt([](Rig& rig) {
+            using namespace models::series;
+            const QString key = rig.startCluster(u"dev"_s);
+            const QString earlier = QDateTime::currentDateTimeUtc().addSecs(-7200).toString(Qt::ISODate);
+            for (const auto& topic : {u"orders"_s, u"payments"_s}) {
+                samsa(u"topic create %1 -c dev --yes"_s.arg(topic));
+                samsa(u"send -t %1 -c dev --yes --generate 20 --timestamp %2 x"_s.arg(topic, earlier));
+            }
+            rig.openWindow();
+            rig.trigger(u"go.place.clusters"_s);
+            const auto reconstructed = [&] {
+                double messages = 0;
+                const auto* store = rig.services().session(key)->metrics();
+                for (const Reconstruction past =
+                         store->reconstruction({Quantity::MessagesPerSecond, Scope::Cluster, {}});
+                     const Piece& piece : past.pieces)
+                    messages += piece.amount;
+                return qRound(messages);
+            };
+            UNTIL(reconstructed() == 40);
+            keepPicture(rig, u"past"_s);
             samsa(u"cluster down dev"_s);
         });
     }

@@ -1,7 +1,9 @@
 #include "ui/clusters/clusters_card.h"
 
+#include "models/activity/past_request.h"
 #include "models/base/format.h"
 #include "models/series/past_view.h"
+#include "models/session/cluster_session.h"
 #include "ui/clusters/cluster_row.h"
 #include "ui/theme/text_line.h"
 #include "ui/widgets/accessible.h"
@@ -15,7 +17,7 @@ namespace ui::clusters {
 namespace {
 
 constexpr qint64 kMinuteMs = 60'000;
-/// The sparklines share the shortest of these periods that holds what Samsa has watched.
+/// The sparklines share the shortest of these periods that holds what Samsa knows.
 constexpr std::array kPeriodsMs{15 * kMinuteMs, 60 * kMinuteMs, 360 * kMinuteMs};
 constexpr int kSparkColumns = 60;
 
@@ -99,21 +101,21 @@ ClustersCard::ClustersCard(QWidget* parent)
     body()->addLayout(m_list);
 }
 
-ClustersCard::Row ClustersCard::makeRow(const QString& key, models::series::MetricsStore* store) {
+ClustersCard::Row ClustersCard::makeRow(const QString& key, models::session::ClusterSession* session) {
     auto* open = widgets::localAction(this, {}, [this, key] { emit chosen(key); });
     auto* row = new ClusterRow(open, this);
     open->setParent(row);
     connect(row, &ClusterRow::remedyWanted, this, [this, key](Remedy remedy) { emit remedyWanted(key, remedy); });
-    auto* past = new models::series::PastView(store, store); // It must not outlive the store.
+    auto* past = new models::series::PastView(session->metrics(), session->metrics()); // It must not outlive the store.
     connect(row, &QObject::destroyed, past, &QObject::deleteLater);
-    return {row, past, store};
+    return {row, past, new models::activity::PastRequest(session, row), session};
 }
 
 void ClustersCard::setClusters(const QList<ClusterFacts>& clusters,
-                               const QHash<QString, models::series::MetricsStore*>& stores, qint64 nowMs) {
+                               const QHash<QString, models::session::ClusterSession*>& sessions, qint64 nowMs) {
     m_headline->setText(headlineOf(clusters));
-    const auto removed = m_rows.removeIf([&stores](const std::pair<const QString&, Row&>& each) {
-        if (each.second.store != nullptr && each.second.store == stores.value(each.first))
+    const auto removed = m_rows.removeIf([&sessions](const std::pair<const QString&, Row&>& each) {
+        if (each.second.session != nullptr && each.second.session == sessions.value(each.first))
             return false;
         each.second.widget->hide();
         each.second.widget->deleteLater();
@@ -125,7 +127,7 @@ void ClustersCard::setClusters(const QList<ClusterFacts>& clusters,
     QStringList order;
     for (const ClusterFacts& facts : clusters) {
         if (!m_rows.contains(facts.key))
-            m_rows.insert(facts.key, makeRow(facts.key, stores.value(facts.key)));
+            m_rows.insert(facts.key, makeRow(facts.key, sessions.value(facts.key)));
         m_rows[facts.key].widget->setFacts(facts, names);
         order.append(facts.key);
     }
@@ -153,15 +155,28 @@ void ClustersCard::arrange() {
 void ClustersCard::refreshTraffic(qint64 nowMs) {
     qint64 periodMs = kPeriodsMs.front();
     for (const Row& row : std::as_const(m_rows)) {
-        const qint64 sinceMs = row.store->shownSinceMs(nowMs, kPeriodsMs.back());
+        const qint64 sinceMs = row.session->metrics()->shownSinceMs(nowMs, kPeriodsMs.back());
         for (std::size_t i = 1; i < kPeriodsMs.size(); ++i)
             if (sinceMs > 0 && nowMs - sinceMs > kPeriodsMs[i - 1])
                 periodMs = std::max(periodMs, kPeriodsMs[i]);
     }
     m_titles->setPeriod(periodMs);
-    for (const Row& row : std::as_const(m_rows))
-        if (!row.widget->isHidden() && row.widget->facts().standing < ClusterFacts::Standing::NotConnected)
+    for (const Row& row : std::as_const(m_rows)) {
+        const bool isDrawn =
+            !row.widget->isHidden() && row.widget->facts().standing < ClusterFacts::Standing::NotConnected;
+        if (isDrawn)
             row.widget->setTraffic(ratesOf(*row.past, periodMs, nowMs));
+        if (isDrawn && isVisible() && !window()->isMinimized())
+            row.request->wantClusterTraffic(nowMs - kPeriodsMs.back(), nowMs);
+        else
+            row.request->pause();
+    }
+}
+
+void ClustersCard::hideEvent(QHideEvent* event) {
+    Card::hideEvent(event);
+    for (const Row& row : std::as_const(m_rows))
+        row.request->pause();
 }
 
 } // namespace ui::clusters

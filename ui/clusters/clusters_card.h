@@ -6,10 +6,12 @@
 
 #include <QPointer>
 
+namespace models::activity {
+class PastRequest;
+}
 namespace models::series {
-class MetricsStore;
 class PastView;
-} // namespace models::series
+}
 namespace ui::widgets {
 class Button;
 }
@@ -22,9 +24,9 @@ class ClustersCard : public widgets::Card {
     Q_OBJECT
 public:
     explicit ClustersCard(QWidget* parent);
-    /// `clusters` must be sorted. `stores` has the series of each, by its key.
-    void setClusters(const QList<ClusterFacts>& clusters, const QHash<QString, models::series::MetricsStore*>& stores,
-                     qint64 nowMs);
+    /// `clusters` must be sorted. `sessions` has the session of each, by its key.
+    void setClusters(const QList<ClusterFacts>& clusters,
+                     const QHash<QString, models::session::ClusterSession*>& sessions, qint64 nowMs);
 
     static constexpr int kRowsAtFirst = 8; ///< More would push the problems out of view.
 
@@ -32,14 +34,18 @@ signals:
     void chosen(const QString& key);
     void remedyWanted(const QString& key, ui::clusters::Remedy remedy);
 
+protected:
+    void hideEvent(QHideEvent* event) override;
+
 private:
     class Titles;
     struct Row {
         ClusterRow* widget = nullptr;
         models::series::PastView* past = nullptr;
-        QPointer<models::series::MetricsStore> store;
+        models::activity::PastRequest* request = nullptr;
+        QPointer<models::session::ClusterSession> session;
     };
-    Row makeRow(const QString& key, models::series::MetricsStore* store);
+    Row makeRow(const QString& key, models::session::ClusterSession* session);
     void arrange();
     void refreshTraffic(qint64 nowMs);
 

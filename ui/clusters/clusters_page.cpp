@@ -81,14 +81,14 @@ void ClustersPage::showEvent(QShowEvent* event) {
 void ClustersPage::refresh() {
     m_sinceRefresh.start();
     m_facts.clear();
-    QHash<QString, models::series::MetricsStore*> stores;
+    QHash<QString, models::session::ClusterSession*> sessions;
     for (const WatchedCluster& cluster : m_access.clusters()) {
         m_facts.append(factsOf(cluster));
-        stores.insert(m_facts.last().key, cluster.watcher->clusterSession().metrics());
+        sessions.insert(m_facts.last().key, &cluster.watcher->clusterSession());
     }
     sortByUrgency(m_facts);
     const qint64 nowMs = QDateTime::currentMSecsSinceEpoch();
-    m_clusters->setClusters(m_facts, stores, nowMs);
+    m_clusters->setClusters(m_facts, sessions, nowMs);
     m_problems.show(m_facts, nowMs);
     m_watching->setClusters(m_facts);
     m_facts.isEmpty() ? m_stack->showState() : m_stack->showContent();
