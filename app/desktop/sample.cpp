@@ -1,6 +1,7 @@
 #include "app/desktop/sample.h"
 
 #include "app/desktop/story_progress.h"
+#include "models/inventory/change_finder.h"
 #include "models/localcluster/logins.h"
 #include "models/localcluster/taken_port.h"
 #include "models/session/cluster_session.h"
@@ -171,6 +172,7 @@ void Sample::awaitPast(const QString& cluster) {
         return;
     if (session->state() == SessionState::Connected && hasOrders(*session->timeline()))
         return;
+    m_setsUpShop = m_isNew || session->state() == SessionState::Connected;
     m_awaitsPast = std::make_unique<QObject>();
     const auto keepIdle = [session] {
         if (session->state() != SessionState::Idle)
@@ -190,6 +192,9 @@ void Sample::arrive() {
     const auto cluster = m_services.local.cluster(name);
     if (!cluster || !cluster->up)
         return;
+    // The shop's past is older than its topics and their limits, so they must not appear as recent changes.
+    if (m_setsUpShop && m_services.history != nullptr)
+        models::inventory::forgetInventory(*m_services.history->database(), Services::localKey(name));
     const bool wasShown = shownCluster() == name;
     emit started(name);
     if (m_isNew && !wasShown && m_rate <= demo::kPastRateMax)

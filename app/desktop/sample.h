@@ -60,6 +60,7 @@ private:
     QString m_clusterId;                   ///< Of the cluster in which the load was started.
     bool m_hasStories = false;             ///< Whether the load was started with them.
     bool m_isNew = false;                  ///< Whether the cluster was created for this start.
+    bool m_setsUpShop = false;             ///< Whether the cluster is known to have had no orders before this start.
     std::unique_ptr<QObject> m_awaitsPast; ///< It keeps the session disconnected while the load fills the cluster.
     QAction* m_stories;
     QList<QAction*> m_storyActions;

@@ -330,6 +330,13 @@ void ChangeFinder::cancel() {
         admin->cancel();
 }
 
+void forgetInventory(store::Database& history, const QString& cluster) {
+    history.run<void*>([cluster](store::Connection& connection) -> Result<void*> {
+        TRY(InventoryStore(connection, cluster).clear());
+        return nullptr;
+    });
+}
+
 Result<Changes> lookOnce(const operations::Context& context, const Look& look) {
     auto* history = TRY(context.backend<series::History>());
     auto* log = TRY(context.backend<audit::AuditLog>());

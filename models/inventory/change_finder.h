@@ -53,6 +53,9 @@ private:
     const std::unique_ptr<Private> m_private;
 };
 
+/// The next look is compared with nothing. The records stay. It does not wait for the database.
+void forgetInventory(store::Database& history, const QString& cluster);
+
 /// One look for an operation, at the context's cluster.
 Result<Changes> lookOnce(const operations::Context& context, const Look& look);
 /// The records of the context's cluster, without a look.
