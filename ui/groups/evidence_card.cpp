@@ -124,16 +124,16 @@ EvidenceCard::EvidenceCard(const Actions& actions, QWidget* parent)
     body()->addWidget(m_stack, 1);
 }
 
-void EvidenceCard::showLoading() {
+void EvidenceCard::showLoading(int partition) {
     m_message.reset();
     m_fields->clear();
-    m_stack->state()->showLoading(tr("Reading messages"));
+    m_stack->state()->showLoading(tr("Reading partition %1").arg(partition));
     m_stack->showState();
 }
 
-void EvidenceCard::showFailure(const models::Error& error) {
-    m_stack->state()->showFailed(tr("The messages could not be read"), shell::whatFailed(error), shell::nextStep(error),
-                                 m_readAgain);
+void EvidenceCard::showFailure(int partition, const models::Error& error) {
+    m_stack->state()->showFailed(tr("Partition %1 could not be read").arg(partition), shell::whatFailed(error),
+                                 shell::nextStep(error), m_readAgain);
     m_stack->showState();
 }
 

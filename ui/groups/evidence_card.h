@@ -27,8 +27,8 @@ public:
     };
     explicit EvidenceCard(const Actions& actions, QWidget* parent = nullptr);
 
-    void showLoading();
-    void showFailure(const models::Error& error);
+    void showLoading(int partition);
+    void showFailure(int partition, const models::Error& error);
     void showMessage(const models::messages::StuckMessage& message);
     /// Shows *Skip it…* beside the message. Call it after showMessage().
     void offerSkip(bool isOffered);

@@ -21,6 +21,7 @@
 #include "ui/widgets/table_view.h"
 
 #include <QDateTime>
+#include <QGuiApplication>
 #include <QHeaderView>
 #include <QMenu>
 #include <QScrollArea>
@@ -226,7 +227,14 @@ void GroupView::makePartitions() {
             [choose](const QItemSelection& now, const QItemSelection& before) {
                 choose(!now.isEmpty() && !before.isEmpty());
             });
-    connect(m_partitionTable, &QAbstractItemView::clicked, this, [choose] { choose(true); });
+    connect(m_partitionTable, &QAbstractItemView::clicked, this, [this, choose] {
+        choose(true);
+        // The evidence card is the table's inspector. A row for which it has nothing to show leads to its messages.
+        const auto selected = selectedPartitions();
+        const bool isShown = m_evidence.kind != EvidenceRequest::Kind::None && selected.contains(m_evidence.partition);
+        if (!isShown && selected.size() == 1 && QGuiApplication::keyboardModifiers() == Qt::NoModifier)
+            openMessages(selected.first());
+    });
     m_partitionStack = new widgets::StateStack(m_partitionTable, m_partitionCard);
     m_partitionStack->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
     m_partitionCard->fill(m_partitionStack);

@@ -212,7 +212,7 @@ void GroupView::readEvidence() {
     using models::messages::StuckMessage;
     const quint64 reading = ++m_readings;
     m_messageOffset = -1;
-    m_evidenceCard->showLoading();
+    m_evidenceCard->showLoading(m_evidence.partition.partition);
     m_evidenceCard->setVisible(m_evidence.kind != EvidenceKind::None);
     refreshActions();
     if (m_evidence.kind == EvidenceKind::None || !m_masks->isLoaded())
@@ -223,7 +223,9 @@ void GroupView::readEvidence() {
         const auto show = [this, reading](const models::Result<HotKeys>& keys) {
             if (reading != m_readings)
                 return;
-            keys ? m_evidenceCard->showKeys(m_evidence.partition, *keys) : m_evidenceCard->showFailure(keys.error());
+            if (!keys)
+                return m_evidenceCard->showFailure(m_evidence.partition.partition, keys.error());
+            m_evidenceCard->showKeys(m_evidence.partition, *keys);
         };
         return models::task::run(
             this, [source, partition] { return readHotKeys(source, partition); }, show, models::task::Lane::Blocking);
@@ -232,7 +234,7 @@ void GroupView::readEvidence() {
         if (reading != m_readings)
             return;
         if (!message)
-            return m_evidenceCard->showFailure(message.error());
+            return m_evidenceCard->showFailure(m_evidence.partition.partition, message.error());
         const auto& difference = message->difference;
         if (difference.found.isEmpty() && difference.previousOffset < 0 && m_choice.passOver()) {
             const auto read = m_evidence;
