@@ -166,7 +166,7 @@ bool LossJudge::count(const Hearing& hearing, const QString& group, const sessio
     seen.cause = nameOf(Cause::Expired);
     seen.isSevere = true;
     seen.beganEarlier = record != nullptr && vanished.isEmpty() && seen.startMs - record->resumedMs < kFirstLookMs &&
-                        record->jumps.isEmpty();
+                        (record->jumps.isEmpty() || record->jumps.last().timeMs < record->resumedMs);
     // Whoever muted an abandoned group does not want to hear of each segment that it misses.
     if (const Problem* progress = hearing.problems.find(Problem::Kind::Stopped, group))
         seen.mutedUntilMs = progress->kind == Problem::Kind::Stopped ? progress->mutedUntilMs : 0;

@@ -99,10 +99,8 @@ bool isSameProblem(const Problem& record, const Problem& past) {
 
 /// Returns whether the record has changed.
 bool backdate(Problem& record, const Problem& past) {
-    // An alert may have named the start, so two ways of dating the same moment do not move it.
-    constexpr qint64 kSameStartMs = 60'000;
-    const bool hasOwnStart = !record.beganEarlier && (!past.isOpen() || record.startMs - past.startMs <= kSameStartMs);
-    if (past.startMs >= record.startMs || hasOwnStart)
+    const bool hasWatchedStart = !record.beganEarlier && !past.isOpen();
+    if (past.startMs >= record.startMs || hasWatchedStart)
         return false;
     record.startMs = past.startMs;
     record.beganEarlier = past.beganEarlier;

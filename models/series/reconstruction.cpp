@@ -52,10 +52,12 @@ double secondsOf(const Pieces& pieces) {
     return seconds;
 }
 
-/// The times of an Unwatched piece that were not reconstructed, with the amount that is left for them.
-Pieces restOf(const Piece& unwatched, const Pieces& reconstructed) {
-    const double left = unwatched.amount - totalOf(reconstructed, unwatched.startMs, unwatched.endMs).amount;
-    Pieces rest = partsOutside(Pieces{unwatched}, reconstructed);
+/// The times of a piece that better ones do not cover, with the amount that is left for them.
+Pieces restOf(const Piece& piece, const Pieces& better) {
+    Pieces rest = partsOutside(Pieces{piece}, better);
+    if (rest == Pieces{piece})
+        return rest;
+    const double left = piece.amount - totalOf(better, piece.startMs, piece.endMs).amount;
     const double seconds = secondsOf(rest);
     for (Piece& part : rest)
         part.amount = std::max(0.0, left) * part.seconds() / seconds;
@@ -108,7 +110,7 @@ Total totalWith(const Pieces& own, const Pieces& reconstructed, qint64 fromMs, q
     bool isCertain = true;
     Pieces all = counted;
     for (const Piece& piece : overlapping(reconstructed, fromMs, toMs)) {
-        for (const Piece& part : partsOutside(Pieces{partOf(piece, fromMs, toMs)}, counted)) {
+        for (const Piece& part : restOf(partOf(piece, fromMs, toMs), counted)) {
             isCertain = isCertain && piece.source == Source::Reconstructed && (part == piece || piece.amount == 0);
             all.append(part);
         }

@@ -46,11 +46,8 @@ public:
             for (const auto& line : std::as_const(m_lines)) {
                 const bool mayBeGone = line.key.entity == u"clicks" || line.key.entity == u"analytics" ||
                                        (line.key.entity == u"scratch" && overlaps(recreations, {timeMs, away.toMs}));
-                // The few messages of a quiet topic share long pieces, and a part of a piece is never called exact.
-                const series::Total total = view.total(line.key, step.fromMs, step.toMs);
-                const double error = std::abs(total.amount - line.truth->between(step.fromMs, step.toMs));
-                const bool isQuiet = line.key.entity == u"audit" || line.key.entity == u"auditor";
-                m_findings.expect(mayBeGone || total.isExact || (isQuiet && error <= 2 + undatedIn(line, step)),
+                m_findings.expect(mayBeGone ||
+                                      isReconstructed(line, view.total(line.key, step.fromMs, step.toMs), step),
                                   u"%1 from %2 was not reconstructed."_s.arg(line.key.entity, timeText(timeMs)));
             }
         }
@@ -62,8 +59,11 @@ public:
         for (qsizetype i = 0; i + 1 < timesMs.size(); ++i) {
             const qint64 lag = past.lags[i], truth = m_model.lagAt(past.group, timesMs[i]);
             const Span around{timesMs[i] - past.period.stepMs, timesMs[i] + past.period.stepMs};
-            const bool mayBeUnknown = past.group == u"analytics" || topic.undatedIn(around) > 0;
-            m_findings.expect(lag == truth || (lag < 0 && mayBeUnknown),
+            const qint64 undated = topic.undatedIn(around);
+            // A quiet partition in which messages wait and no others follow looks like one that got a resend.
+            const bool mayBeUnknown =
+                past.group == u"analytics" || undated > 0 || (past.group == u"auditor" && truth > 0);
+            m_findings.expect(lag < 0 ? mayBeUnknown : lag >= truth && lag <= truth + undated,
                               u"The lag of %1 at %2 is %3, and %4 in the model."_s.arg(past.group, timeText(timesMs[i]))
                                   .arg(lag)
                                   .arg(truth));
@@ -104,7 +104,8 @@ public:
             }
     }
 
-    QList<Span> disturbed; ///< Samsa could not know what was read then.
+    QList<Span> disturbed;   ///< Samsa could not know what was read then.
+    QList<Span> evenReading; ///< "shipping" read the same number of messages in each step then.
     QList<Span> recreations;
     QList<PlantedChange> changes;
 
@@ -128,6 +129,22 @@ private:
         return static_cast<double>(m_model.topics.constFind(line.key.entity)->undatedIn(span));
     }
 
+    /// Equal steps share one piece, and a part of a piece is never called exact. Its amount must still be right.
+    [[nodiscard]] bool isReconstructed(const Line& line, const series::Total& total, const Span& step) const {
+        const QString& name = line.key.entity;
+        const bool hasEqualSteps =
+            name == u"audit" || name == u"auditor" || (name == u"shipping" && overlaps(evenReading, step));
+        const double error = std::abs(total.amount - line.truth->between(step.fromMs, step.toMs));
+        return total.isExact || undatedIn(line, {step.fromMs - 2 * kMinuteMs, step.toMs + 2 * kMinuteMs}) > 0 ||
+               (hasEqualSteps && error <= toleranceOf(line));
+    }
+
+    /// Nobody knows when between two polls, or two commits, a message came.
+    static double toleranceOf(const Line& line) {
+        const double fastest = line.key.scope == Scope::Group ? std::min(line.fastest, 200.0) : line.fastest;
+        return 2 + fastest * static_cast<double>(line.commitMs + kPollMaxMs) / 1000;
+    }
+
     void load(series::PastView& view, const Span& span, int columns) {
         QList<SeriesKey> keys;
         for (const auto& line : std::as_const(m_lines))
@@ -141,10 +158,7 @@ private:
             const bool isRead = line.key.quantity == Quantity::ReadPerSecond;
             const series::Total total = view.total(line.key, span.fromMs, span.toMs);
             const double truth = line.truth->between(span.fromMs, span.toMs);
-            // Nobody knows when between two polls, or two commits, a message came.
-            const double fastest = isRead ? std::min(line.fastest, 200.0) : line.fastest;
-            const double tolerance =
-                2 + undatedIn(line, span) + fastest * static_cast<double>(line.commitMs + kPollMaxMs) / 1000;
+            const double tolerance = toleranceOf(line) + undatedIn(line, span);
             const QString said =
                 u"%1 from %2: Samsa counts %3, and the model %4."_s.arg(line.key.entity, timeText(span.fromMs))
                     .arg(total.amount)

@@ -19,6 +19,7 @@ using Mode = Group::Mode;
 constexpr qint64 kSlotMs = 6 * kHourMs;
 constexpr int kSlots = 28;
 constexpr qint64 kLagLimit = 20'000; ///< For the group "shipping".
+constexpr int kSlowSpeed = 6;        ///< At this speed, retention keeps overtaking "analytics".
 
 enum class Incident {
     CrashLoop,
@@ -58,7 +59,7 @@ QList<std::pair<Kind, QString>> problemsOf(Fault fault) {
 /// Each partition of "audit" gets a message about every three minutes.
 ModelCluster withQuietTopic(ModelCluster model) {
     model.topics.insert(u"audit"_s, {.rate = 0.01});
-    model.groups.insert(u"auditor"_s, {u"audit"_s, 50});
+    model.groups.insert(u"auditor"_s, {u"audit"_s, 2});
     return model;
 }
 
@@ -97,8 +98,15 @@ private:
         QObject::connect(&m_watcher->monitor(), &alerts::Monitor::reported, &m_watcher->monitor(),
                          [this](const alerts::Event& event) { m_problems.hear(event); });
         m_figures.lookAt(m_watcher->clusterSession().metrics());
+        // In a session, the past reaches a new record before the alerts do.
+        QObject::connect(m_watcher->clusterSession().problems(), &problems::ProblemLog::began, &m_watcher->monitor(),
+                         [this] { recordPast(); });
         m_watcher->start();
         m_problems.checkWindow(*m_watcher);
+    }
+
+    void recordPast() {
+        activity::recordProblems(m_reconstructed, *m_watcher->clusterSession().problems(), m_model.nowMs);
     }
 
     void noteUnwatched(const Span& span) {
@@ -171,7 +179,7 @@ private:
             m_problems.checkWindow(*m_watcher);
             if (m_model.groups[u"shipping"_s].mode == Mode::Flickering)
                 m_watcher->followMembers(u"shipping"_s);
-            activity::recordProblems(m_reconstructed, *m_watcher->clusterSession().problems(), m_model.nowMs);
+            recordPast();
             if (m_random.bounded(100) == 0)
                 QCoreApplication::processEvents();
         }
@@ -213,12 +221,18 @@ private:
         m_model.groups[id].mode = Mode::Stuck;
         while (m_model.lagAt(id, m_model.nowMs) == 0)
             watch(kTickMs);
-        breakGroup(id, Mode::Stuck, Kind::Stalled, minutes(20, 40));
+        Planted& planted = breakGroup(id, Mode::Stuck, Kind::Stalled, minutes(20, 40));
+        // Afterwards, only messages that went on arriving tell a stall from a resend.
+        const Topic& topic = m_model.topics[u"audit"_s];
+        const auto& earlier = topic.endsAfterTicks[tickOf(m_model.nowMs - 8 * kMinuteMs)];
+        planted.mayBeUnknown = !m_watcher && (earlier[0] == topic.ends[0] || earlier[1] == topic.ends[1]);
     }
 
     /// The first restart may be a deployment, and only two that are missing show that it was the last.
     void keepRestarting() {
-        Planted& planted = breakGroup(u"shipping"_s, Mode::Restarting, Kind::Rebalancing, minutes(30, 50));
+        const qint64 ms = minutes(30, 50);
+        m_figures.evenReading.append({m_model.nowMs, m_model.nowMs + ms});
+        Planted& planted = breakGroup(u"shipping"_s, Mode::Restarting, Kind::Rebalancing, ms);
         planted.startsWithinMs = 2 * kMinuteMs + kPollMaxMs;
         planted.endsWithinMs += 2 * kMinuteMs;
     }
@@ -227,22 +241,28 @@ private:
     void slowDown(const QString& id, double speed, qint64 ms) {
         Group& group = m_model.groups[id];
         const double usual = std::exchange(group.speed, speed);
+        const bool isAway = !m_watcher;
+        m_figures.evenReading.append({m_model.nowMs, m_model.nowMs + ms + 10 * kMinuteMs});
         const Span span = watchIncident(ms, id == u"shipping");
         if (m_watcher && id == u"analytics")
             checkRates(id);
         group.speed = usual;
         while (m_model.lagAt(id, m_model.nowMs) > 0)
             watch(kTickMs);
-        plantInGroup(Kind::Behind, id, span).endsWithinMs += m_model.nowMs - span.toMs;
+        Planted& planted = plantInGroup(Kind::Behind, id, span);
+        const qint64 stepMs = isAway ? 2 * kMinuteMs : 0; // The ends of the past are known only once in each step.
+        planted.startsWithinMs += stepMs;
+        planted.endsWithinMs += m_model.nowMs - span.toMs + stepMs;
     }
 
+    /// They are measured over two minutes, in which what was read just before a deletion passes for lost.
     void checkRates(const QString& id) {
         const Group& group = m_model.groups[id];
         const auto summary = diagnosis::Diagnoser::of(&m_watcher->clusterSession())->freshSummary(id);
         const QJsonObject& figures = summary->progress().figures;
         for (const auto& [name, truth] : {std::pair(u"readPerSecond"_s, group.speed),
                                           std::pair(u"writtenPerSecond"_s, m_model.topics[group.topic].rate)})
-            m_findings.expect(std::abs(figures[name].toDouble() - truth) <= truth / 10,
+            m_findings.expect(std::abs(figures[name].toDouble() - truth) <= truth * kPollMaxMs / (2 * kMinuteMs),
                               u"At %1, %2 of %3 is %4, and %5 in the model."_s.arg(timeText(m_model.nowMs), name, id)
                                   .arg(figures[name].toDouble())
                                   .arg(truth));
@@ -252,17 +272,26 @@ private:
     void plantLosses(qint64 fromMs, bool keptReading) {
         const QString id = u"analytics"_s;
         const Group& group = m_model.groups[id];
-        Planted planted{Kind::Expired, id, {group.losses.upperBound(fromMs).key(), group.losses.lastKey()}};
-        planted.endsWithinMs = 2 * kPollMaxMs + kTickMs; // One poll shows the loss, and the next that it is over.
+        // Once it is at full speed again, a jump over deleted messages looks like reading.
+        const qint64 fastMs = m_problems.planted.last().span.toMs - (keptReading ? kPollMaxMs : 0);
+        const Span span{group.losses.upperBound(fromMs).key(), std::prev(group.losses.upperBound(fastMs)).key()};
+        Planted planted{Kind::Expired, id, span};
+        planted.endsWithinMs = group.losses.lastKey() - span.toMs + 2 * kPollMaxMs + kTickMs;
         planted.isWatched = m_watcher != nullptr;
         planted.mayBeUnknown = !m_watcher;
         // A consumer that returns just before a deletion may read some of it first, between two polls.
         planted.lostMost = static_cast<qint64>(group.speed) * kPollMaxMs / 1000;
         for (auto loss = group.losses.upperBound(fromMs); loss != group.losses.end(); ++loss) {
             const bool isHidden = keptReading && overlaps(m_figures.disturbed, {loss.key() - 1, loss.key() + 1});
-            planted.lostLeast += isHidden || !m_watcher ? 0 : *loss;
+            planted.lostLeast += isHidden || loss.key() > fastMs || !m_watcher ? 0 : *loss;
             planted.lostMost += *loss;
         }
+        // The first loss cannot be seen if it was in a break, or if the consumer could have read as much since the last
+        // poll.
+        const qint64 firstMs = planted.span.fromMs;
+        if (keptReading && (overlaps(m_figures.disturbed, {firstMs - 1, firstMs + 1}) ||
+                            group.losses[firstMs] <= kSlowSpeed * kPollMaxMs / 1000))
+            planted.startsWithinMs += 5 * kMinuteMs;
         m_problems.planted.append(planted);
     }
 
@@ -332,7 +361,7 @@ private:
         case Incident::Slowness:
             return slowDown(shipping, 10, minutes(30, 50));
         case Incident::Overtaking:
-            slowDown(analytics, 6, minutes(60, 80));
+            slowDown(analytics, kSlowSpeed, minutes(60, 80));
             return plantLosses(fromMs, true);
         case Incident::Expiry:
             breakGroup(analytics, Mode::Stopped, Kind::Stopped, minutes(40, 60));
