@@ -74,6 +74,9 @@ Headline headlineOf(const diagnosis::Diagnosis& diagnosis, const QList<GroupEven
     } else {
         headline.beganEarlier = finding.sinceMs == 0;
         headline.sinceMs = headline.beganEarlier ? diagnosis.takenMs - diagnosis.watchedMs : finding.sinceMs;
+        // The past of an overtaken consumer is deleted, and may reach back before its start. Only its losses are known.
+        if (headline.beganEarlier && diagnosis.cause() == Cause::Expired && finding.cause > Cause::Stuck)
+            headline.sinceMs = std::max(headline.sinceMs, diagnosis.first().sinceMs);
     }
     const QString time = minuteText(headline.sinceMs, diagnosis.takenMs);
     headline.text = leadOf(finding, headline.beganEarlier ? Text::tr("at least %1").arg(time) : time);

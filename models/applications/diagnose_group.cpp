@@ -243,8 +243,11 @@ Result<operations::Answer> diagnoseGroup(const operations::Arguments& arguments,
         // A lag that has only begun to grow looks harmless at first.
         const Diagnosis found = diagnose(history, topic);
         const bool isFine = found.cause() == Cause::None || found.cause() == Cause::Harmless;
-        return isAlarming(found.cause()) || (found.cause() == Cause::None && found.lag.value <= 0) ||
-               (isFine && found.watchedMs >= kWatchMaxMs) || isAgeAllThereIs(found, history);
+        // A loss shows at once, but it takes a few commits to see how a running consumer gets on.
+        const bool awaitsProgress = found.progress().cause == Cause::Unknown && !history.members.isEmpty();
+        return (isAlarming(found.cause()) && !awaitsProgress) ||
+               (found.cause() == Cause::None && found.lag.value <= 0) || (isFine && found.watchedMs >= kWatchMaxMs) ||
+               isAgeAllThereIs(found, history);
     };
     auto* observer = TRY(context.backend<session::Observer>());
     auto history = TRY(diagnosis::watchGroup(*observer, context.cluster().config, group, extend, isEnough));

@@ -27,6 +27,16 @@ class GroupEventsTest : public QObject {
     }
 
 private slots:
+    void anOvertakenConsumerIsNotCalledSlowBeforeItsFirstKnownLoss() {
+        using models::diagnosis::Cause;
+        constexpr qint64 kNowMs = 1'800'000'000'000, kLossMs = kNowMs - 60'000;
+        const models::diagnosis::Diagnosis found{
+            .findings = {{.cause = Cause::Expired, .sinceMs = kLossMs}, {.cause = Cause::TooSlow}},
+            .takenMs = kNowMs,
+            .watchedMs = 900'000};
+        QCOMPARE(models::activity::headlineOf(found, {}).sinceMs, kLossMs);
+    }
+
     void aRollingDeploymentIsOneEvent() {
         GroupState group;
         for (int pod = 1; pod <= 3; ++pod) {
