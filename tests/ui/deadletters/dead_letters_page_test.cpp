@@ -247,6 +247,7 @@ private slots:
         QCOMPARE(causeCell(desk, 0, CauseTable::ExceptionColumn), u"IllegalStateException"_s);
         QCOMPARE(causeCell(desk, 0, CauseTable::OpenColumn), u"3"_s);
         QCOMPARE(causeCell(desk, 1, CauseTable::ConsumerColumn), u"orders-sink"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(desk.named<ui::widgets::Doubt>(u"Read"_s), kWaitMs); // It follows the header's layout.
         QVERIFY(desk.named<ui::widgets::Doubt>(u"Read"_s)->accessibleDescription().contains(u"committed"));
         QCOMPARE(letters->model()->rowCount(), 3);
         QCOMPARE(desk.cell(u"o-1"_s, LetterTable::FromOffsetColumn), u"41"_s);
