@@ -653,6 +653,8 @@
     <translation>%1, %2</translation></message>
   <message><source>%1, %2 after %3</source>
     <translation>%1, %2 nach %3</translation></message>
+  <message><source>%1, after %2</source>
+    <translation>%1, nach %2</translation></message>
   <message><source>%1, when %2</source>
     <translation>%1, zeitgleich mit %2</translation></message>
   <message numerus="yes"><source>%Ln member(s) joined</source>
@@ -711,6 +713,8 @@
     <translation>Das einzige Mitglied wurde ersetzt</translation></message>
   <message><source>Joined and left</source>
     <translation>Bei- und ausgetreten</translation></message>
+  <message><source>Lag</source>
+    <translation>Lag</translation></message>
   <message><source>Member replaced</source>
     <translation>Mitglied ersetzt</translation></message>
   <message><source>Members changed</source>
@@ -739,6 +743,8 @@
     <translation>In %1 wird nichts committet, obwohl Nachrichten warten.</translation></message>
   <message><source>Nothing was committed in %1 while messages waited.</source>
     <translation>In %1 wurde nichts committet, obwohl Nachrichten warteten.</translation></message>
+  <message><source>Now</source>
+    <translation>Jetzt</translation></message>
   <message><source>Offsets reset</source>
     <translation>Offsets zurückgesetzt</translation></message>
   <message><source>Offsets were reset</source>
@@ -793,6 +799,8 @@
     <translation>Das Ende des Zeitraums. Standardmäßig jetzt.</translation></message>
   <message><source>The figures are approximate because %1.</source>
     <translation>Die Zahlen sind Näherungswerte. Grund: %1.</translation></message>
+  <message><source>The group has read all messages.</source>
+    <translation>Die Gruppe hat alle Nachrichten gelesen.</translation></message>
   <message numerus="yes"><source>The group was moved past %Ln message(s) in %1.</source>
     <translation><numerusform>Die Gruppe wurde in %1 um %Ln Nachricht vorgesetzt.</numerusform><numerusform>Die Gruppe wurde in %1 um %Ln Nachrichten vorgesetzt.</numerusform></translation></message>
   <message numerus="yes"><source>The group went back by %Ln message(s) in %1.</source>
@@ -817,16 +825,18 @@
     <translation>Die Mitglieder haben gewechselt</translation></message>
   <message><source>The messages of this period cannot be counted.</source>
     <translation>Die Nachrichten dieses Zeitraums lassen sich nicht zählen.</translation></message>
-  <message><source>The oldest part was left unread to stay within that limit. Ask for a shorter period or a longer step.</source>
-    <translation>Der älteste Teil blieb ungelesen, um dieses Limit einzuhalten. Wählen Sie einen kürzeren Zeitraum oder einen längeren Schritt.</translation></message>
+  <message><source>The oldest part was left unread to spare the cluster. Ask for a shorter period or a longer step.</source>
+    <translation>Der älteste Teil wurde nicht gelesen, um den Cluster zu schonen. Wählen Sie einen kürzeren Zeitraum oder einen längeren Schritt.</translation></message>
+  <message><source>The oldest unread message is %1 old.</source>
+    <translation>Die älteste ungelesene Nachricht ist %1 alt.</translation></message>
+  <message><source>The oldest unread message is %1 old. %2</source>
+    <translation>Die älteste ungelesene Nachricht ist %1 alt. %2</translation></message>
   <message><source>The peak was %1 messages in %2, starting at %3.</source>
     <translation>Die Spitze lag bei %1 Nachrichten in %2, ab %3.</translation></message>
   <message><source>The same period a week earlier had %1.</source>
     <translation>Im selben Zeitraum der Vorwoche waren es %1.</translation></message>
   <message><source>The start of the period, such as '6 h ago' or 'yesterday 14:00'.</source>
     <translation>Der Beginn des Zeitraums, etwa „vor 6 Std.“ oder „gestern 14:00“.</translation></message>
-  <message><source>The steps are counted from offsets, by message timestamp.</source>
-    <translation>Die Schritte werden anhand der Offsets gezählt, nach dem Zeitstempel der Nachrichten.</translation></message>
   <message><source>The topic got about %1 fewer messages than usual, then %2 more than usual.</source>
     <translation>Das Topic erhielt etwa %1 Nachrichten weniger als üblich, dann %2 mehr als üblich.</translation></message>
   <message><source>The topic.</source>
@@ -835,10 +845,6 @@
     <translation>Sie kamen gleichmäßig an, etwa %1.</translation></message>
   <message><source>They were deleted from %1 before the group read them.</source>
     <translation>Sie wurden aus %1 gelöscht, bevor die Gruppe sie gelesen hatte.</translation></message>
-  <message><source>This is based on message timestamps.</source>
-    <translation>Das beruht auf den Zeitstempeln der Nachrichten.</translation></message>
-  <message><source>This took %1 of at most %2 requests, and %3 of at most %4.</source>
-    <translation>Das kostete %1 von höchstens %2 Anfragen und %3 von höchstens %4.</translation></message>
   <message><source>Unknown</source>
     <translation>Unbekannt</translation></message>
   <message><source>Waiting for a broker since %1</source>
@@ -851,8 +857,6 @@
     <translation>Die gelesene Menge</translation></message>
   <message><source>What was written</source>
     <translation>Die geschriebene Menge</translation></message>
-  <message><source>Writes are counted by message timestamp, and reading by commits.</source>
-    <translation>Geschriebenes wird nach dem Zeitstempel der Nachrichten gezählt, Gelesenes nach Commits.</translation></message>
   <message><source>a member joined</source>
     <translation>dem Beitritt eines Mitglieds</translation></message>
   <message><source>a member joined and left again</source>
@@ -921,8 +925,8 @@
     <translation>die Gruppe hat Nachrichten passiert, die möglicherweise ungelesen verfallen sind</translation></message>
   <message><source>the group's commits of that time have not been read</source>
     <translation>die Commits der Gruppe aus dieser Zeit wurden nicht gelesen</translation></message>
-  <message><source>the messages' timestamps do not fit the commits</source>
-    <translation>die Zeitstempel der Nachrichten passen nicht zu den Commits</translation></message>
+  <message><source>the messages' timestamps do not tell when they arrived</source>
+    <translation>die Zeitstempel der Nachrichten verraten nicht, wann sie angekommen sind</translation></message>
   <message><source>the oldest unread message is older than the period</source>
     <translation>die älteste ungelesene Nachricht liegt vor dem Zeitraum</translation></message>
   <message><source>the period must begin in the past, and before its end</source>
@@ -936,54 +940,40 @@
 </context>
 <context>
   <name>Alerts</name>
-  <message><source>%1 and %2 more</source>
-    <translation>%1 und %2 weitere</translation></message>
-  <message><source>%1 because %2</source>
-    <translation>%1. Grund: %2</translation></message>
-  <message><source>%1 expired before the group read them</source>
-    <translation>%1 verfallen, bevor die Gruppe sie gelesen hat</translation></message>
+  <message><source>%1 (%2)</source><comment>alert, group or topic</comment>
+    <translation>%1 (%2)</translation></message>
+  <message numerus="yes"><source>%1 The rule covers %Ln more problem(s).</source>
+    <translation><numerusform>%1 Die Regel erfasst %Ln weiteres Problem.</numerusform><numerusform>%1 Die Regel erfasst %Ln weitere Probleme.</numerusform></translation></message>
+  <message numerus="yes"><source>%1 broker(s)</source>
+    <translation><numerusform>%1 Broker</numerusform><numerusform>%1 Broker</numerusform></translation></message>
+  <message numerus="yes"><source>%1 day(s)</source>
+    <translation><numerusform>%1 Tag</numerusform><numerusform>%1 Tage</numerusform></translation></message>
   <message><source>%1 for %2</source><comment>limit, duration</comment>
     <translation>%1 für %2</translation></message>
+  <message numerus="yes"><source>%1 hour(s)</source>
+    <translation><numerusform>%1 Stunde</numerusform><numerusform>%1 Stunden</numerusform></translation></message>
+  <message><source>%1 in %2</source>
+    <translation>%1 in %2</translation></message>
+  <message><source>%1 in %2 or as a time</source>
+    <translation>%1 in %2 oder als Dauer</translation></message>
   <message numerus="yes"><source>%1 message(s)</source>
     <translation><numerusform>%1 Nachricht</numerusform><numerusform>%1 Nachrichten</numerusform></translation></message>
-  <message><source>%1 · Rule: %2</source>
-    <translation>%1 · Regel: %2</translation></message>
-  <message><source>%1 · The problem began at %2</source>
-    <translation>%1 · Das Problem begann um %2</translation></message>
-  <message><source>%1 · The problem began before %2</source>
-    <translation>%1 · Das Problem begann vor %2</translation></message>
-  <message><source>%1, and the true figure may be higher</source>
-    <translation>%1; der tatsächliche Wert kann höher sein</translation></message>
-  <message><source>%1, in the topics that this login can see</source>
-    <translation>%1, in den Topics, die diese Anmeldung sieht</translation></message>
+  <message numerus="yes"><source>%1 partition(s)</source>
+    <translation><numerusform>%1 Partition</numerusform><numerusform>%1 Partitionen</numerusform></translation></message>
+  <message numerus="yes"><source>%1 task(s)</source>
+    <translation><numerusform>%1 Task</numerusform><numerusform>%1 Tasks</numerusform></translation></message>
+  <message><source>%1%</source>
+    <translation>%1 %</translation></message>
   <message><source>%1, with a heartbeat every %2</source>
     <translation>%1, mit einem Heartbeat alle %2</translation></message>
-  <message><source>%1. Also affected: %2</source>
-    <translation>%1. Ebenfalls betroffen: %2</translation></message>
-  <message><source>%1: %2</source><comment>groups, what is known of the first</comment>
-    <translation>%1: %2</translation></message>
   <message><source>%1: %2 on %3</source><comment>status, alert, cluster</comment>
     <translation>%1: %2 auf %3</translation></message>
-  <message numerus="yes"><source>%Ln failed task(s) in %1</source>
-    <translation><numerusform>%Ln fehlgeschlagener Task in %1</numerusform><numerusform>%Ln fehlgeschlagene Tasks in %1</numerusform></translation></message>
-  <message numerus="yes"><source>%Ln offline partition(s) in %1</source>
-    <translation><numerusform>%Ln Offline-Partition in %1</numerusform><numerusform>%Ln Offline-Partitionen in %1</numerusform></translation></message>
-  <message numerus="yes"><source>%Ln partition(s) below min.insync.replicas in %1</source>
-    <translation><numerusform>%Ln Partition unter min.insync.replicas in %1</numerusform><numerusform>%Ln Partitionen unter min.insync.replicas in %1</numerusform></translation></message>
-  <message numerus="yes"><source>%Ln under-replicated partition(s) in %1</source>
-    <translation><numerusform>%Ln unterreplizierte Partition in %1</numerusform><numerusform>%Ln unterreplizierte Partitionen in %1</numerusform></translation></message>
   <message numerus="yes"><source>%n alert rule(s) will change.</source>
     <translation><numerusform>%n Alarmregel wird geändert.</numerusform><numerusform>%n Alarmregeln werden geändert.</numerusform></translation></message>
-  <message numerus="yes"><source>%n alert rule(s) will not notify you until the silence ends.</source>
-    <translation><numerusform>%n Alarmregel benachrichtigt Sie bis zum Ende der Stummschaltung nicht.</numerusform><numerusform>%n Alarmregeln benachrichtigen Sie bis zum Ende der Stummschaltung nicht.</numerusform></translation></message>
   <message numerus="yes"><source>%n alert rule(s) will notify you again.</source>
     <translation><numerusform>%n Alarmregel benachrichtigt Sie wieder.</numerusform><numerusform>%n Alarmregeln benachrichtigen Sie wieder.</numerusform></translation></message>
   <message numerus="yes"><source>%n rule(s)</source>
     <translation><numerusform>%n Regel</numerusform><numerusform>%n Regeln</numerusform></translation></message>
-  <message><source>A count, a percentage of a disk, the days left of a certificate, the hours of a backup, or a lag in messages or as a time such as 5min.</source>
-    <translation>Eine Anzahl, ein Prozentsatz eines Datenträgers, die verbleibenden Tage eines Zertifikats, das Alter einer Sicherung in Stunden oder ein Lag in Nachrichten oder als Zeit wie 5min.</translation></message>
-  <message><source>A member holds partition %2 of %1 but commits nothing, with %3 unread</source>
-    <translation>Ein Mitglied hält Partition %2 von %1, committet aber nichts; ungelesen: %3</translation></message>
   <message><source>Add or change an alert rule</source>
     <translation>Alarmregel hinzufügen oder ändern</translation></message>
   <message><source>Add the recommended alert rules that a cluster lacks</source>
@@ -996,30 +986,8 @@
     <translation>Alarme von %1 werden an den Webhook gesendet.</translation></message>
   <message><source>Alerts of %1 will no longer be posted to a webhook.</source>
     <translation>Alarme von %1 werden nicht mehr an einen Webhook gesendet.</translation></message>
-  <message><source>All brokers are up</source>
-    <translation>Alle Broker laufen</translation></message>
-  <message><source>All replicas are in sync</source>
-    <translation>Alle Replikate sind synchron</translation></message>
-  <message><source>Backup too old</source>
-    <translation>Sicherung zu alt</translation></message>
-  <message><source>Broker %1 does not report its disk space</source>
-    <translation>Broker %1 meldet seinen Speicherplatz nicht</translation></message>
-  <message><source>Broker %1 is %2% full, with %3 free in %4</source>
-    <translation>Broker %1 ist zu %2 % voll; in %4 sind %3 frei</translation></message>
-  <message><source>Broker %1 is down</source>
-    <translation>Broker %1 ist ausgefallen</translation></message>
-  <message><source>Brokers %1 are down</source>
-    <translation>Die Broker %1 sind ausgefallen</translation></message>
-  <message><source>Brokers down</source>
-    <translation>Broker ausgefallen</translation></message>
   <message><source>Cannot be undone, because the history keeps no secrets.</source>
     <translation>Kann nicht rückgängig gemacht werden, weil der Verlauf keine Secrets speichert.</translation></message>
-  <message><source>Cannot check broker %1: %2</source>
-    <translation>Broker %1 kann nicht geprüft werden: %2</translation></message>
-  <message><source>Cannot connect: %1</source>
-    <translation>Keine Verbindung möglich: %1</translation></message>
-  <message><source>Certificate expiring</source>
-    <translation>Zertifikat läuft ab</translation></message>
   <message><source>Change alert rules</source>
     <translation>Alarmregeln ändern</translation></message>
   <message><source>Change rules</source>
@@ -1030,58 +998,20 @@
     <translation>Webhook ändern</translation></message>
   <message><source>Changed the alert rules of %1</source>
     <translation>Alarmregeln von %1 geändert</translation></message>
-  <message><source>Choose where the window posts a cluster's alerts</source>
-    <translation>Wählen, wohin das Fenster die Alarme eines Clusters sendet</translation></message>
-  <message><source>Cluster unreachable</source>
-    <translation>Cluster nicht erreichbar</translation></message>
-  <message><source>Consumer lag</source>
-    <translation>Consumer-Lag</translation></message>
-  <message><source>Controller %1 leads the quorum</source>
-    <translation>Controller %1 führt das Quorum</translation></message>
-  <message><source>Controller quorum lost</source>
-    <translation>Controller-Quorum verloren</translation></message>
+  <message><source>Choose where a cluster's alerts are posted</source>
+    <translation>Festlegen, wohin die Alarme eines Clusters gesendet werden</translation></message>
   <message><source>Delivery</source>
     <translation>Zustellung</translation></message>
   <message><source>Detail</source>
     <translation>Detail</translation></message>
-  <message><source>Disk nearly full</source>
-    <translation>Datenträger fast voll</translation></message>
-  <message><source>During a silence, events are only recorded. When it ends, you are notified of each alert whose status has changed.</source>
-    <translation>Während einer Stummschaltung werden Ereignisse nur aufgezeichnet. Danach werden Sie über jeden Alarm benachrichtigt, dessen Status sich geändert hat.</translation></message>
-  <message><source>End silence</source>
-    <translation>Stummschaltung beenden</translation></message>
-  <message><source>End the silence now.</source>
-    <translation>Die Stummschaltung jetzt beenden.</translation></message>
-  <message><source>End the silence of alerts on %1</source>
-    <translation>Stummschaltung der Alarme auf %1 beenden</translation></message>
-  <message><source>Ended the silence of alerts on %1</source>
-    <translation>Stummschaltung der Alarme auf %1 beendet</translation></message>
-  <message><source>Enter a number of days from 1 to 36,500.</source>
-    <translation>Geben Sie eine Anzahl von Tagen von 1 bis 36.500 ein.</translation></message>
-  <message><source>Enter a number of hours from 1 to 36,500.</source>
-    <translation>Geben Sie eine Anzahl Stunden von 1 bis 36.500 ein.</translation></message>
-  <message><source>Enter a number of messages, or a duration such as 5 min.</source>
-    <translation>Geben Sie eine Anzahl von Nachrichten oder eine Dauer wie 5 min ein.</translation></message>
-  <message><source>Enter a number, 0 or more.</source>
-    <translation>Geben Sie eine Zahl ab 0 ein.</translation></message>
-  <message><source>Enter a percentage from 1 to 99.</source>
-    <translation>Geben Sie einen Prozentsatz von 1 bis 99 ein.</translation></message>
+  <message><source>Enter a number from %1 to %2.</source>
+    <translation>Geben Sie eine Zahl von %1 bis %2 ein.</translation></message>
+  <message><source>Enter a number, %1 or more.</source>
+    <translation>Geben Sie eine Zahl ab %1 ein.</translation></message>
+  <message><source>Enter a number, or a duration such as 5 min.</source>
+    <translation>Geben Sie eine Zahl oder eine Dauer wie 5 Min. ein.</translation></message>
   <message><source>Events</source>
     <translation>Ereignisse</translation></message>
-  <message><source>Events are recorded only while the window is open.</source>
-    <translation>Ereignisse werden nur aufgezeichnet, solange das Fenster geöffnet ist.</translation></message>
-  <message><source>Every partition has a leader</source>
-    <translation>Jede Partition hat einen Leader</translation></message>
-  <message><source>Expired messages of %1</source>
-    <translation>Verfallene Nachrichten von %1</translation></message>
-  <message><source>Expired messages of groups matching %1</source>
-    <translation>Verfallene Nachrichten von Gruppen nach Muster %1</translation></message>
-  <message><source>Expired on %2: %3, on broker %1</source>
-    <translation>Am %2 abgelaufen: %3, auf Broker %1</translation></message>
-  <message><source>Expires on %2: %3, on broker %1</source>
-    <translation>Läuft am %2 ab: %3, auf Broker %1</translation></message>
-  <message><source>Failed connector tasks</source>
-    <translation>Fehlgeschlagene Connector-Tasks</translation></message>
   <message><source>Firing</source>
     <translation>Ausgelöst</translation></message>
   <message><source>For</source>
@@ -1098,70 +1028,40 @@
     <translation>Heartbeat: Samsa überwacht %1</translation></message>
   <message><source>How long the problem must last, such as 2min.</source>
     <translation>Wie lange das Problem andauern muss, etwa 2min.</translation></message>
-  <message><source>How long the silence lasts, such as 2h.</source>
-    <translation>Wie lange die Stummschaltung dauert, etwa 2h.</translation></message>
-  <message><source>Lag of %1</source>
-    <translation>Lag von %1</translation></message>
-  <message><source>Lag of any group</source>
-    <translation>Lag einer beliebigen Gruppe</translation></message>
-  <message><source>Lag of groups matching %1</source>
-    <translation>Lag der Gruppen nach Muster %1</translation></message>
+  <message><source>How long the problems stay muted, such as 2h.</source>
+    <translation>Wie lange die Probleme stumm bleiben, etwa 2h.</translation></message>
+  <message><source>It ended at %1</source>
+    <translation>Ende: %1</translation></message>
+  <message><source>It ended before %1</source>
+    <translation>Ende: vor %1</translation></message>
   <message><source>Limit</source>
     <translation>Grenzwert</translation></message>
   <message><source>List a cluster's alert rules and its webhook</source>
     <translation>Alarmregeln und Webhook eines Clusters auflisten</translation></message>
-  <message><source>List the alerts that the window has reported</source>
-    <translation>Vom Fenster gemeldete Alarme auflisten</translation></message>
-  <message><source>Log directory %2 of broker %1 is offline</source>
-    <translation>Das Log-Verzeichnis %2 von Broker %1 ist offline</translation></message>
-  <message><source>Looking for backups</source>
-    <translation>Sicherungen werden gesucht</translation></message>
-  <message><source>Messages expired unread</source>
-    <translation>Ungelesen verfallene Nachrichten</translation></message>
-  <message><source>Messages no longer expire unread</source>
-    <translation>Nachrichten verfallen nicht mehr ungelesen</translation></message>
-  <message><source>No backup of this cluster was completed on this computer</source>
-    <translation>Auf diesem Computer wurde keine Sicherung dieses Clusters abgeschlossen</translation></message>
-  <message><source>No connector task has failed</source>
-    <translation>Kein Connector-Task ist fehlgeschlagen</translation></message>
+  <message><source>List the alerts that were reported</source>
+    <translation>Die gemeldeten Alarme auflisten</translation></message>
+  <message><source>Mute</source>
+    <translation>Stummschalten</translation></message>
+  <message><source>Mute alerts</source>
+    <translation>Alarme stummschalten</translation></message>
+  <message><source>Mute alerts on %1</source>
+    <translation>Alarme auf %1 stummschalten</translation></message>
+  <message><source>Mute the problems of one alert rule, or of all</source>
+    <translation>Die Probleme einer Alarmregel oder aller Regeln stummschalten</translation></message>
+  <message><source>Muted</source>
+    <translation>Stumm</translation></message>
+  <message><source>Muted alerts on %1</source>
+    <translation>Alarme auf %1 stummgeschaltet</translation></message>
+  <message><source>Muted until</source>
+    <translation>Stumm bis</translation></message>
   <message><source>No events were recorded.</source>
     <translation>Es wurden keine Ereignisse aufgezeichnet.</translation></message>
-  <message><source>No group is behind</source>
-    <translation>Keine Gruppe ist im Rückstand</translation></message>
-  <message><source>No group is stalled</source>
-    <translation>Keine Gruppe stockt</translation></message>
-  <message><source>No group is stopped</source>
-    <translation>Keine Gruppe ist gestoppt</translation></message>
-  <message><source>No group matches this pattern</source>
-    <translation>Keine Gruppe passt auf dieses Muster</translation></message>
-  <message numerus="yes"><source>No member reads %Ln partition(s), with %1 unread</source>
-    <translation><numerusform>%Ln Partition wird von keinem Mitglied gelesen; ungelesen: %1</numerusform><numerusform>%Ln Partitionen werden von keinem Mitglied gelesen; ungelesen: %1</numerusform></translation></message>
-  <message><source>No member reads partition %2 of %1, with %3 unread</source>
-    <translation>Kein Mitglied liest Partition %2 von %1; ungelesen: %3</translation></message>
-  <message><source>No message has expired unread</source>
-    <translation>Keine Nachricht ist ungelesen verfallen</translation></message>
-  <message><source>No partition is below min.insync.replicas</source>
-    <translation>Keine Partition liegt unter min.insync.replicas</translation></message>
-  <message><source>No topic has gone silent</source>
-    <translation>Kein Topic ist still geworden</translation></message>
-  <message><source>No topic matches this pattern</source>
-    <translation>Kein Topic passt zu diesem Muster</translation></message>
-  <message><source>Not connected</source>
-    <translation>Nicht verbunden</translation></message>
-  <message><source>Not every group is visible</source>
-    <translation>Nicht jede Gruppe ist sichtbar</translation></message>
+  <message><source>Nothing needs attention.</source>
+    <translation>Kein Handlungsbedarf.</translation></message>
   <message><source>OK</source>
     <translation>OK</translation></message>
-  <message><source>Offline partitions</source>
-    <translation>Offline-Partitionen</translation></message>
-  <message><source>Only muted problems are open</source>
-    <translation>Nur stummgeschaltete Probleme sind offen</translation></message>
   <message><source>Options that you leave out keep their values, or get their defaults in a new rule.</source>
     <translation>Weggelassene Optionen behalten ihre Werte. In einer neuen Regel erhalten sie ihre Standardwerte.</translation></message>
-  <message><source>Partitions under min ISR</source>
-    <translation>Partitionen unter Min-ISR</translation></message>
-  <message><source>Pause the notifications of one alert rule, or of all</source>
-    <translation>Benachrichtigungen einer oder aller Alarmregeln anhalten</translation></message>
   <message><source>Pending</source>
     <translation>Ausstehend</translation></message>
   <message><source>Post a heartbeat this often, such as 5min.</source>
@@ -1176,58 +1076,30 @@
     <translation>Webhook von %1 entfernt</translation></message>
   <message><source>Resolved</source>
     <translation>Behoben</translation></message>
+  <message><source>Rule: %1</source>
+    <translation>Regel: %1</translation></message>
   <message><source>Rules</source>
     <translation>Regeln</translation></message>
   <message><source>Rules: %1 firing, %2 pending, %3 unknown, %4 OK</source>
     <translation>Regeln: %1 ausgelöst, %2 ausstehend, %3 unbekannt, %4 OK</translation></message>
+  <message><source>Samsa can check this rule again.</source>
+    <translation>Samsa kann diese Regel wieder prüfen.</translation></message>
   <message><source>Samsa can deliver alerts to this webhook</source>
     <translation>Samsa kann Alarme an diesen Webhook zustellen</translation></message>
-  <message><source>Samsa checks these rules while its window is open. The cluster is not changed.</source>
-    <translation>Samsa prüft diese Regeln, solange das Fenster geöffnet ist. Der Cluster wird nicht geändert.</translation></message>
-  <message><source>Samsa did not watch all the time, but saw %1 expire unread</source>
-    <translation>Samsa hat nicht durchgehend beobachtet, sah aber %1 ungelesen verfallen</translation></message>
-  <message><source>Samsa has not watched the group for long enough</source>
-    <translation>Samsa hat die Gruppe noch nicht lange genug beobachtet</translation></message>
-  <message><source>Samsa has not watched the topic for long enough</source>
-    <translation>Samsa hat noch nicht lange genug beobachtet, um Stille zu erkennen</translation></message>
+  <message><source>Samsa closed before it was sent</source>
+    <translation>Samsa wurde vor dem Senden beendet</translation></message>
+  <message><source>Samsa has not checked this yet.</source>
+    <translation>Samsa hat das noch nicht geprüft.</translation></message>
   <message><source>Set the webhook of %1</source>
     <translation>Webhook von %1 festlegen</translation></message>
   <message><source>Set the webhook of %1</source><comment>done</comment>
     <translation>Webhook von %1 festgelegt</translation></message>
   <message><source>Set webhook</source>
     <translation>Webhook festlegen</translation></message>
-  <message><source>Silence</source>
-    <translation>Stummschalten</translation></message>
-  <message><source>Silence alerts</source>
-    <translation>Alarme stummschalten</translation></message>
-  <message><source>Silence alerts on %1</source>
-    <translation>Alarme auf %1 stummschalten</translation></message>
-  <message><source>Silenced alerts on %1</source>
-    <translation>Alarme auf %1 stummgeschaltet</translation></message>
-  <message><source>Silenced until</source>
-    <translation>Stumm bis</translation></message>
-  <message><source>Silent topic %1</source>
-    <translation>Stilles Topic %1</translation></message>
-  <message><source>Silent topics</source>
-    <translation>Stille Topics</translation></message>
-  <message><source>Silent topics matching %1</source>
-    <translation>Stille Topics nach Muster %1</translation></message>
-  <message><source>Stalled group %1</source>
-    <translation>Stockende Gruppe %1</translation></message>
-  <message><source>Stalled groups</source>
-    <translation>Stockende Gruppen</translation></message>
-  <message><source>Stalled groups matching %1</source>
-    <translation>Stockende Gruppen nach Muster %1</translation></message>
   <message><source>Status</source>
     <translation>Status</translation></message>
   <message><source>Stop posting a cluster's alerts</source>
     <translation>Alarme eines Clusters nicht mehr senden</translation></message>
-  <message><source>Stopped group %1</source>
-    <translation>Gestoppte Gruppe %1</translation></message>
-  <message><source>Stopped groups</source>
-    <translation>Gestoppte Gruppen</translation></message>
-  <message><source>Stopped groups matching %1</source>
-    <translation>Gestoppte Gruppen nach Muster %1</translation></message>
   <message><source>Test</source>
     <translation>Test</translation></message>
   <message><source>Test of the alerts for %1</source>
@@ -1238,206 +1110,143 @@
     <translation>Die URL und die Header werden im Schlüsselbund oder sonst im Tresor gespeichert. Um eine URL vorher auszuprobieren, führen Sie samsa watch --test-webhook aus.</translation></message>
   <message><source>The URL is not saved. The window posts alerts until Samsa closes.</source>
     <translation>Die URL wird nicht gespeichert. Das Fenster sendet Alarme, bis Samsa beendet wird.</translation></message>
-  <message><source>The URL is saved in the keychain. The window posts alerts while it is open.</source>
-    <translation>Die URL wird im Schlüsselbund gespeichert. Das Fenster sendet Alarme, solange es geöffnet ist.</translation></message>
-  <message><source>The URL is saved in the vault. The window posts alerts while it is open and the vault is unlocked.</source>
-    <translation>Die URL wird im Tresor gespeichert. Das Fenster sendet Alarme, solange es geöffnet und der Tresor entsperrt ist.</translation></message>
-  <message><source>The backup in %1 is missing, unfinished or damaged</source>
-    <translation>Die Sicherung in %1 fehlt, ist unvollständig oder beschädigt</translation></message>
-  <message><source>The client certificate expired on %1</source>
-    <translation>Das Client-Zertifikat ist am %1 abgelaufen</translation></message>
-  <message><source>The client certificate expires on %1</source>
-    <translation>Das Client-Zertifikat läuft am %1 ab</translation></message>
-  <message><source>The cluster does not list this group</source>
-    <translation>Der Cluster führt diese Gruppe nicht auf</translation></message>
-  <message><source>The cluster does not list this topic</source>
-    <translation>Der Cluster listet dieses Topic nicht auf</translation></message>
-  <message><source>The cluster has no groups</source>
-    <translation>Der Cluster hat keine Gruppen</translation></message>
-  <message><source>The cluster is responding</source>
-    <translation>Der Cluster antwortet</translation></message>
-  <message><source>The cluster is unreachable</source>
-    <translation>Der Cluster ist nicht erreichbar</translation></message>
-  <message><source>The controllers have no leader</source>
-    <translation>Die Controller haben keinen Leader</translation></message>
+  <message><source>The URL is saved in the keychain.</source>
+    <translation>Die URL wird im Schlüsselbund gespeichert.</translation></message>
+  <message><source>The URL is saved in the vault. Alerts are posted only while the vault is unlocked.</source>
+    <translation>Die URL wird im Tresor gespeichert. Alarme werden nur gesendet, solange der Tresor entsperrt ist.</translation></message>
+  <message><source>The cluster is not changed.</source>
+    <translation>Der Cluster wird nicht geändert.</translation></message>
+  <message><source>The figure is back within the rule's limit.</source>
+    <translation>Der Wert liegt wieder innerhalb des Grenzwerts der Regel.</translation></message>
   <message><source>The format to post. By default, the URL's host decides.</source>
     <translation>Das zu sendende Format. Standardmäßig entscheidet der Host der URL.</translation></message>
-  <message numerus="yes"><source>The group gets no further in %Ln partition(s), with %1 unread</source>
-    <translation><numerusform>Die Gruppe kommt in %Ln Partition nicht weiter, ungelesen: %1</numerusform><numerusform>Die Gruppe kommt in %Ln Partitionen nicht weiter, ungelesen: %1</numerusform></translation></message>
-  <message><source>The group gets no further in partition %2 of %1, with %3 unread</source>
-    <translation>Die Gruppe kommt in Partition %2 von %1 nicht weiter, ungelesen: %3</translation></message>
-  <message><source>The group has no lag</source>
-    <translation>Die Gruppe hat keinen Lag</translation></message>
-  <message><source>The group is %1 behind</source>
-    <translation>Die Gruppe ist %1 im Rückstand</translation></message>
-  <message><source>The group is not stalled</source>
-    <translation>Die Gruppe stockt nicht</translation></message>
-  <message><source>The group is not stopped</source>
-    <translation>Die Gruppe ist nicht gestoppt</translation></message>
-  <message><source>The group is not visible</source>
-    <translation>Die Gruppe ist nicht sichtbar</translation></message>
-  <message><source>The group is stalled</source>
-    <translation>Die Gruppe stockt</translation></message>
-  <message><source>The group is stopped</source>
-    <translation>Die Gruppe ist gestoppt</translation></message>
-  <message><source>The group no longer exists</source>
-    <translation>Die Gruppe existiert nicht mehr</translation></message>
-  <message><source>The group of a lag, stalled, stopped or expired alert. In its name, * matches any text.</source>
-    <translation>Die Gruppe eines Alarms der Art lag, stalled, stopped oder expired. Im Namen steht * für beliebigen Text.</translation></message>
-  <message><source>The group reads again, but has not recovered yet</source>
-    <translation>Die Gruppe liest wieder, hat sich aber noch nicht erholt</translation></message>
-  <message><source>The group reads no topic</source>
-    <translation>Die Gruppe liest kein Topic</translation></message>
-  <message><source>The group's lag is not known yet</source>
-    <translation>Der Lag der Gruppe ist noch nicht bekannt</translation></message>
-  <message><source>The kind of alert.</source>
-    <translation>Die Art des Alarms.</translation></message>
-  <message><source>The last backup to %1 is %2 h old</source>
-    <translation>Die letzte Sicherung in %1 ist %2 Std. alt</translation></message>
-  <message><source>The list of brokers cannot be confirmed</source>
-    <translation>Die Liste der Broker lässt sich nicht bestätigen</translation></message>
-  <message><source>The problem is muted</source>
-    <translation>Das Problem ist stummgeschaltet</translation></message>
-  <message><source>The quorum cannot be checked</source>
-    <translation>Das Quorum kann nicht geprüft werden</translation></message>
+  <message><source>The group, for %1. In its name, * matches any text.</source>
+    <translation>Die Gruppe, für %1. In ihrem Namen steht * für beliebigen Text.</translation></message>
+  <message><source>The kind of problem.</source>
+    <translation>Die Art des Problems.</translation></message>
+  <message><source>The limit: %1.</source>
+    <translation>Der Grenzwert: %1.</translation></message>
+  <message><source>The problem began at %1</source>
+    <translation>Beginn des Problems: %1</translation></message>
+  <message><source>The problem began before %1</source>
+    <translation>Beginn des Problems: vor %1</translation></message>
+  <message><source>The problem ended while Samsa was not watching.</source>
+    <translation>Das Problem endete, während Samsa nicht beobachtete.</translation></message>
+  <message numerus="yes"><source>The problems of %n alert rule(s) will be muted.</source>
+    <translation><numerusform>Die Probleme von %n Alarmregel werden stummgeschaltet.</numerusform><numerusform>Die Probleme von %n Alarmregeln werden stummgeschaltet.</numerusform></translation></message>
+  <message><source>The rule was removed.</source>
+    <translation>Die Regel wurde entfernt.</translation></message>
   <message><source>The saved URL and headers are deleted.</source>
     <translation>Die gespeicherte URL und die Header werden gelöscht.</translation></message>
-  <message><source>The topic cannot be checked</source>
-    <translation>Das Topic lässt sich nicht prüfen</translation></message>
-  <message><source>The topic gets messages again</source>
-    <translation>Das Topic erhält wieder Nachrichten</translation></message>
-  <message><source>The topic gets messages again, but has not recovered yet</source>
-    <translation>Das Topic erhält wieder Nachrichten, hat sich aber noch nicht erholt</translation></message>
-  <message><source>The topic has had no message for %1</source>
-    <translation>Das Topic hat seit %1 keine Nachricht erhalten</translation></message>
-  <message><source>The topic has not gone silent</source>
-    <translation>Das Topic ist nicht still geworden</translation></message>
-  <message><source>The topic no longer exists</source>
-    <translation>Das Topic existiert nicht mehr</translation></message>
-  <message><source>The topic of a silent alert. In its name, * matches any text.</source>
-    <translation>Das Topic eines Alarms der Art silent. Im Namen steht * für beliebigen Text.</translation></message>
+  <message><source>The status is unknown because %1.</source>
+    <translation>Der Status ist unbekannt. Grund: %1.</translation></message>
+  <message><source>The status of %1 is unknown because %2.</source>
+    <translation>Der Status von %1 ist unbekannt. Grund: %2.</translation></message>
+  <message><source>The topic, for %1. In its name, * matches any text.</source>
+    <translation>Das Topic, für %1. In seinem Namen steht * für beliebigen Text.</translation></message>
   <message><source>The webhook's URL.</source>
     <translation>Die URL des Webhooks.</translation></message>
   <message><source>There are no rules.</source>
     <translation>Es gibt keine Regeln.</translation></message>
   <message><source>There is no webhook.</source>
     <translation>Es gibt keinen Webhook.</translation></message>
-  <message><source>These rules are checked only while the window is open. To check the cluster now, run samsa watch --once.</source>
-    <translation>Diese Regeln werden nur geprüft, solange das Fenster geöffnet ist. Um den Cluster jetzt zu prüfen, führen Sie samsa watch --once aus.</translation></message>
   <message><source>This alert has no limit.</source>
     <translation>Dieser Alarm hat keinen Grenzwert.</translation></message>
-  <message><source>This cannot be checked</source>
-    <translation>Dies kann nicht geprüft werden</translation></message>
-  <message><source>This cannot be checked in full</source>
-    <translation>Dies kann nicht vollständig geprüft werden</translation></message>
-  <message><source>This connection does not use TLS</source>
-    <translation>Diese Verbindung verwendet kein TLS</translation></message>
-  <message><source>This connection has no Connect cluster</source>
-    <translation>Diese Verbindung hat keinen Connect-Cluster</translation></message>
-  <message><source>This login cannot see any topic</source>
-    <translation>Diese Anmeldung sieht kein Topic</translation></message>
-  <message><source>This problem has ended, and another one has begun</source>
-    <translation>Dieses Problem ist beendet, und ein anderes hat begonnen</translation></message>
+  <message><source>This also covers problems that have yet to begin, as in maintenance.</source>
+    <translation>Das gilt auch für Probleme, die erst noch beginnen, etwa bei einer Wartung.</translation></message>
   <message><source>Time</source>
     <translation>Zeit</translation></message>
   <message><source>Topic</source>
     <translation>Topic</translation></message>
-  <message><source>Under-replicated partitions</source>
-    <translation>Unterreplizierte Partitionen</translation></message>
   <message><source>Undo removes the webhook.</source>
     <translation>Rückgängigmachen entfernt den Webhook.</translation></message>
   <message><source>Undo restores the previous rules.</source>
     <translation>Rückgängigmachen stellt die vorherigen Regeln wieder her.</translation></message>
-  <message><source>Undo restores the previous silences.</source>
-    <translation>Rückgängigmachen stellt die vorherigen Stummschaltungen wieder her.</translation></message>
+  <message><source>Undo restores what was muted before.</source>
+    <translation>Rückgängig stellt die vorherige Stummschaltung wieder her.</translation></message>
   <message><source>Unit</source>
     <translation>Einheit</translation></message>
   <message><source>Unknown</source>
     <translation>Unbekannt</translation></message>
-  <message><source>Waiting for Kafka Connect</source>
-    <translation>Warten auf Kafka Connect</translation></message>
-  <message><source>Waiting for the cluster</source>
-    <translation>Warten auf den Cluster</translation></message>
+  <message><source>Unmute</source>
+    <translation>Wieder melden</translation></message>
+  <message><source>Unmute alerts on %1</source>
+    <translation>Alarme auf %1 wieder melden</translation></message>
+  <message><source>Unmute the problems of one alert rule, or of all</source>
+    <translation>Die Probleme einer Alarmregel oder aller Regeln wieder melden</translation></message>
+  <message><source>Unmuted alerts on %1</source>
+    <translation>Stummschaltung der Alarme auf %1 aufgehoben</translation></message>
   <message><source>Webhook</source>
     <translation>Webhook</translation></message>
-  <message><source>When the silence ends, such as 2026-11-26T14:00.</source>
-    <translation>Wann die Stummschaltung endet, etwa 2026-11-26T14:00.</translation></message>
+  <message><source>When they are unmuted, such as 2026-11-26T14:00.</source>
+    <translation>Ab wann sie wieder gemeldet werden, etwa 2026-11-26T14:00.</translation></message>
+  <message><source>You are notified of each problem that is still there afterwards.</source>
+    <translation>Sie werden über jedes Problem benachrichtigt, das danach noch besteht.</translation></message>
   <message><source>alerts are kept for saved connections and local clusters; save this one with samsa connection add, or use samsa watch</source>
     <translation>Alarme gibt es nur für gespeicherte Verbindungen und lokale Cluster; speichern Sie diese mit samsa connection add, oder verwenden Sie samsa watch</translation></message>
-  <message><source>at least one</source>
-    <translation>mindestens 1</translation></message>
-  <message><source>give one of --for, --until and --end</source>
-    <translation>geben Sie eine der Optionen --for, --until und --end an</translation></message>
+  <message><source>at once</source>
+    <translation>sofort</translation></message>
+  <message><source>for %1</source><comment>duration</comment>
+    <translation>für %1</translation></message>
+  <message><source>give either --for or --until</source>
+    <translation>geben Sie entweder --for oder --until an</translation></message>
+  <message numerus="yes"><source>it has %n muted rule(s)</source>
+    <translation><numerusform>er hat %n stumme Regel</numerusform><numerusform>er hat %n stumme Regeln</numerusform></translation></message>
   <message numerus="yes"><source>it has %n rule(s)</source>
     <translation><numerusform>er hat %n Regel</numerusform><numerusform>er hat %n Regeln</numerusform></translation></message>
-  <message numerus="yes"><source>it has %n silenced rule(s)</source>
-    <translation><numerusform>er hat %n stummgeschaltete Regel</numerusform><numerusform>er hat %n stummgeschaltete Regeln</numerusform></translation></message>
   <message><source>it has no alert rules</source>
     <translation>er hat keine Alarmregeln</translation></message>
   <message><source>it has no webhook</source>
     <translation>er hat keinen Webhook</translation></message>
   <message><source>it is saved</source>
     <translation>er ist gespeichert</translation></message>
-  <message><source>it refused the request (%1)</source>
-    <translation>er hat die Anfrage abgelehnt (%1)</translation></message>
-  <message numerus="yes"><source>less than %Ln day(s) left</source>
-    <translation><numerusform>weniger als %Ln Tag übrig</numerusform><numerusform>weniger als %Ln Tage übrig</numerusform></translation></message>
-  <message><source>messages expire unread</source>
-    <translation>Nachrichten verfallen ungelesen</translation></message>
+  <message><source>less than %1 left</source>
+    <translation>weniger als %1 verbleibend</translation></message>
   <message><source>more than %1</source>
     <translation>mehr als %1</translation></message>
-  <message><source>name an alert, such as brokers-down or lag</source>
-    <translation>nennen Sie einen Alarm, etwa brokers-down oder lag</translation></message>
-  <message><source>no quorum</source>
-    <translation>kein Quorum</translation></message>
-  <message><source>no response</source>
-    <translation>keine Antwort</translation></message>
+  <message><source>muted until %1</source>
+    <translation>stumm bis %1</translation></message>
+  <message><source>name the kind of problem; --help lists them</source>
+    <translation>nennen Sie die Art des Problems; --help listet die Arten auf</translation></message>
+  <message><source>no rule is muted</source>
+    <translation>keine Regel ist stumm</translation></message>
   <message><source>none is saved</source>
     <translation>keiner ist gespeichert</translation></message>
-  <message><source>not every broker could be checked</source>
-    <translation>nicht jeder Broker konnte geprüft werden</translation></message>
-  <message><source>not every group could be checked</source>
-    <translation>nicht jede Gruppe konnte geprüft werden</translation></message>
-  <message><source>not silenced</source>
-    <translation>nicht stummgeschaltet</translation></message>
-  <message><source>nothing is silenced</source>
-    <translation>nichts ist stummgeschaltet</translation></message>
-  <message><source>older than %1 h</source>
-    <translation>älter als %1 Std.</translation></message>
-  <message><source>only lag, stalled, stopped and expired alerts watch a group</source>
-    <translation>nur Alarme der Art lag, stalled, stopped und expired überwachen eine Gruppe</translation></message>
-  <message><source>only the silent alert watches a topic</source>
-    <translation>nur der Alarm der Art silent überwacht ein Topic</translation></message>
-  <message><source>over %1% full</source>
-    <translation>über %1 % voll</translation></message>
-  <message><source>silenced until %1</source>
-    <translation>stumm bis %1</translation></message>
-  <message><source>silent</source>
-    <translation>still</translation></message>
-  <message><source>stalled</source>
-    <translation>stockt</translation></message>
-  <message><source>stopped</source>
-    <translation>gestoppt</translation></message>
+  <message><source>not muted</source>
+    <translation>nicht stumm</translation></message>
   <message><source>the previous URL is no longer used, but it could not be deleted: %1</source>
     <translation>die vorherige URL wird nicht mehr verwendet, konnte aber nicht gelöscht werden: %1</translation></message>
+  <message><source>the rules are already muted like this</source>
+    <translation>die Regeln sind bereits so stummgeschaltet</translation></message>
   <message><source>the rules are already set like this</source>
     <translation>die Regeln sind bereits so eingestellt</translation></message>
-  <message><source>the silence is already set like this</source>
-    <translation>die Stummschaltung ist bereits so eingestellt</translation></message>
   <message><source>the stored change names an unknown alert</source>
     <translation>die gespeicherte Änderung nennt einen unbekannten Alarm</translation></message>
   <message><source>there is no such rule; see samsa alert list</source>
     <translation>diese Regel gibt es nicht; siehe samsa alert list</translation></message>
+  <message><source>this alert does not watch a group</source>
+    <translation>dieser Alarm beobachtet keine Gruppe</translation></message>
+  <message><source>this alert does not watch a topic</source>
+    <translation>dieser Alarm beobachtet kein Topic</translation></message>
   <message><source>this alert needs a group, or '*' for all groups</source>
     <translation>dieser Alarm braucht eine Gruppe, oder '*' für alle Gruppen</translation></message>
   <message><source>this alert needs a topic, or '*' for all topics</source>
     <translation>dieser Alarm braucht ein Topic oder '*' für alle Topics</translation></message>
-  <message><source>this login needs the Describe permission on the cluster</source>
-    <translation>diese Anmeldung braucht die Berechtigung Describe für den Cluster</translation></message>
   <message><source>this time has passed; choose a later one</source>
     <translation>dieser Zeitpunkt ist vergangen; wählen Sie einen späteren</translation></message>
   <message><source>webhook</source>
     <translation>Webhook</translation></message>
+</context>
+<context>
+  <name>AllClustersText</name>
+  <message><source>Muted</source>
+    <translation>Stumm</translation></message>
+  <message><source>Open</source>
+    <translation>Öffnen</translation></message>
+  <message numerus="yes"><source>You have muted %n problem(s).</source>
+    <translation><numerusform>Sie haben %n Problem stummgeschaltet.</numerusform><numerusform>Sie haben %n Probleme stummgeschaltet.</numerusform></translation></message>
+  <message><source>parts of %1</source>
+    <translation>Teile von %1</translation></message>
 </context>
 <context>
   <name>Applications</name>
@@ -1712,6 +1521,11 @@
     <translation>%1-%2 bei Offset %3</translation></message>
   <message><source>request to the cluster</source>
     <translation>Anfrage an den Cluster</translation></message>
+</context>
+<context>
+  <name>BackgroundWatch</name>
+  <message><source>Alerts need your attention</source>
+    <translation>Alarme erfordern Ihre Aufmerksamkeit</translation></message>
 </context>
 <context>
   <name>Backups</name>
@@ -2937,10 +2751,10 @@
     <translation>%1: Näherungswert. Grund: %2.</translation></message>
   <message><source>%1: unknown, because %2.</source>
     <translation>%1: unbekannt. Grund: %2.</translation></message>
-  <message numerus="yes"><source>%n line(s) unknown</source>
-    <translation><numerusform>%n Linie unbekannt</numerusform><numerusform>%n Linien unbekannt</numerusform></translation></message>
   <message><source>0 s</source>
     <translation>0 s</translation></message>
+  <message><source>A part of this period is not loaded.</source>
+    <translation>Ein Teil dieses Zeitraums ist nicht geladen.</translation></message>
   <message><source>A part of this period is only in tiered storage.</source>
     <translation>Ein Teil dieses Zeitraums liegt nur im Tiered Storage.</translation></message>
   <message><source>Approximate, because %1.</source>
@@ -2955,24 +2769,20 @@
     <translation>Kopieren</translation></message>
   <message><source>Include tiered storage</source>
     <translation>Tiered Storage einbeziehen</translation></message>
-  <message><source>Loading earlier activity from the cluster…</source>
-    <translation>Frühere Aktivität wird aus dem Cluster geladen…</translation></message>
-  <message><source>Loading earlier activity took %1.</source>
-    <translation>Das Laden der früheren Aktivität dauerte %1.</translation></message>
+  <message><source>It has been watching since %1.</source>
+    <translation>Samsa beobachtet seit %1.</translation></message>
   <message><source>Loading earlier activity was cancelled.</source>
     <translation>Das Laden der früheren Aktivität wurde abgebrochen.</translation></message>
+  <message><source>Loading earlier activity…</source>
+    <translation>Frühere Aktivität wird geladen…</translation></message>
   <message><source>No data for this period.</source>
     <translation>Keine Daten für diesen Zeitraum.</translation></message>
-  <message><source>Partly approximate:</source>
-    <translation>Teils ungefähr:</translation></message>
-  <message><source>Reconstructed</source>
-    <translation>Rekonstruiert</translation></message>
   <message><source>Reconstructed by message timestamp.</source>
     <translation>Nach dem Zeitstempel der Nachrichten rekonstruiert.</translation></message>
   <message><source>Samsa could not load earlier activity, and will try again. %1</source>
     <translation>Samsa konnte die frühere Aktivität nicht laden und versucht es erneut. %1</translation></message>
-  <message><source>Samsa stopped reading at its limit of %1.</source>
-    <translation>Samsa hat das Lesen beim Limit von %1 beendet.</translation></message>
+  <message><source>Samsa reconstructed the dotted part from message timestamps and commits.</source>
+    <translation>Samsa hat den gepunkteten Teil aus Zeitstempeln der Nachrichten und aus Commits rekonstruiert.</translation></message>
   <message><source>Save chart as CSV</source>
     <translation>Diagramm als CSV speichern</translation></message>
   <message><source>Save chart as image</source>
@@ -2989,28 +2799,20 @@
     <translation>Die übrigen sind nur bekannt, während Samsa beobachtet.</translation></message>
   <message><source>There is no chart here.</source>
     <translation>Hier ist kein Diagramm.</translation></message>
+  <message><source>This line is partly approximate, because %1.</source>
+    <translation>Diese Linie zeigt teilweise Näherungswerte. Grund: %1.</translation></message>
+  <message><source>This line is unknown at times, because %1.</source>
+    <translation>Diese Linie ist zeitweise unbekannt. Grund: %1.</translation></message>
+  <message><source>This line is unknown before %1, because %2.</source>
+    <translation>Diese Linie ist vor %1 unbekannt. Grund: %2.</translation></message>
   <message><source>This view may use up to %1. So far it has used %2.</source>
     <translation>Diese Ansicht darf bis zu %1 verbrauchen. Bisher waren es %2.</translation></message>
   <message><source>Time</source>
     <translation>Zeit</translation></message>
   <message><source>Unknown</source>
     <translation>Unbekannt</translation></message>
-  <message><source>Unknown at about %1:</source>
-    <translation>Unbekannt um etwa %1:</translation></message>
-  <message><source>Unknown at times:</source>
-    <translation>Zeitweise unbekannt:</translation></message>
-  <message><source>Unknown before about %1:</source>
-    <translation>Unbekannt vor etwa %1:</translation></message>
-  <message><source>Unknown from about %1 to %2:</source>
-    <translation>Unbekannt von etwa %1 bis %2:</translation></message>
   <message><source>Unknown, because %1.</source>
     <translation>Unbekannt. Grund: %1.</translation></message>
-  <message><source>Unknown:</source>
-    <translation>Unbekannt:</translation></message>
-  <message><source>Watched</source>
-    <translation>Beobachtet</translation></message>
-  <message><source>Watched since %1</source>
-    <translation>Beobachtet seit %1</translation></message>
   <message><source>about %1</source>
     <translation>etwa %1</translation></message>
   <message><source>and %1 more</source>
@@ -3019,8 +2821,6 @@
     <translation>nach Zeitstempel</translation></message>
   <message><source>from Prometheus</source>
     <translation>aus Prometheus</translation></message>
-  <message><source>from timestamps and commits</source>
-    <translation>aus Zeitstempeln und Commits</translation></message>
   <message><source>watched</source>
     <translation>beobachtet</translation></message>
 </context>
@@ -3054,6 +2854,73 @@
     <translation>librdkafka, kcat</translation></message>
   <message><source>the client settings</source>
     <translation>die Client-Einstellungen</translation></message>
+</context>
+<context>
+  <name>ClusterFacts</name>
+  <message><source>%1 needs you first. %2</source>
+    <translation>%1 braucht Sie zuerst. %2</translation></message>
+  <message><source>%1 needs you. %2</source>
+    <translation>%1 braucht Sie. %2</translation></message>
+  <message numerus="yes"><source>%1, %n broker(s)</source>
+    <translation><numerusform>%1, %n Broker</numerusform><numerusform>%1, %n Broker</numerusform></translation></message>
+  <message><source>All clusters are fine.</source>
+    <translation>Alle Cluster sind in Ordnung.</translation></message>
+  <message><source>All known problems are muted.</source>
+    <translation>Alle bekannten Probleme sind stumm.</translation></message>
+  <message><source>All running clusters are fine.</source>
+    <translation>Alle laufenden Cluster sind in Ordnung.</translation></message>
+  <message><source>Broker %1</source>
+    <translation>Broker %1</translation></message>
+  <message><source>Connect</source>
+    <translation>Verbinden</translation></message>
+  <message><source>Edit connection…</source>
+    <translation>Verbindung bearbeiten…</translation></message>
+  <message><source>It does not answer.</source>
+    <translation>Er antwortet nicht.</translation></message>
+  <message><source>It has not answered since %1.</source>
+    <translation>Er antwortet seit %1 nicht mehr.</translation></message>
+  <message><source>It is not connected.</source>
+    <translation>Er ist nicht verbunden.</translation></message>
+  <message><source>It is paused for a moment.</source>
+    <translation>Er ist kurz angehalten.</translation></message>
+  <message><source>It is stopped.</source>
+    <translation>Er ist gestoppt.</translation></message>
+  <message><source>It needs a password.</source>
+    <translation>Er benötigt ein Passwort.</translation></message>
+  <message><source>It refuses the login.</source>
+    <translation>Er lehnt die Anmeldung ab.</translation></message>
+  <message><source>Its connection's settings are not valid.</source>
+    <translation>Die Einstellungen seiner Verbindung sind ungültig.</translation></message>
+  <message><source>Its password is in the locked vault.</source>
+    <translation>Sein Passwort liegt im gesperrten Tresor.</translation></message>
+  <message><source>Local</source>
+    <translation>Lokal</translation></message>
+  <message><source>No cluster is connected.</source>
+    <translation>Kein Cluster ist verbunden.</translation></message>
+  <message numerus="yes"><source>No problem is known, but Samsa could not check %n cluster(s).</source>
+    <translation><numerusform>Es ist kein Problem bekannt, aber Samsa konnte %n Cluster nicht prüfen.</numerusform><numerusform>Es ist kein Problem bekannt, aber Samsa konnte %n Cluster nicht prüfen.</numerusform></translation></message>
+  <message><source>None</source>
+    <translation>Keine</translation></message>
+  <message><source>Production</source>
+    <translation>Produktion</translation></message>
+  <message><source>Remote</source>
+    <translation>Remote</translation></message>
+  <message><source>Samsa cannot make a secure connection to it.</source>
+    <translation>Samsa kann keine sichere Verbindung zu ihm herstellen.</translation></message>
+  <message><source>Samsa is connecting to it.</source>
+    <translation>Samsa verbindet sich mit ihm.</translation></message>
+  <message><source>Samsa is still checking, and has found no problem so far.</source>
+    <translation>Samsa prüft noch und hat bisher kein Problem gefunden.</translation></message>
+  <message><source>Start</source>
+    <translation>Starten</translation></message>
+  <message><source>This computer</source>
+    <translation>Dieser Computer</translation></message>
+  <message><source>Topics may be hidden from this login.</source>
+    <translation>Für diese Anmeldung könnten Topics verborgen sein.</translation></message>
+  <message><source>Try again</source>
+    <translation>Erneut versuchen</translation></message>
+  <message><source>Unlock the vault…</source>
+    <translation>Tresor entsperren…</translation></message>
 </context>
 <context>
   <name>ClusterHealth</name>
@@ -5951,6 +5818,10 @@
     <translation>%1 liest %2, während Producer %3 schreiben. Bisher reichte das Tempo, es kann also eine vorübergehende Welle sein.</translation></message>
   <message><source>%1: %2</source><comment>a partition and its verdict</comment>
     <translation>%1: %2</translation></message>
+  <message><source>A change that another client made %1 may be the cause.</source>
+    <translation>Eine Änderung, die ein anderer Client %1 vorgenommen hat, könnte die Ursache sein.</translation></message>
+  <message><source>A change that was made with Samsa %1 may be the cause.</source>
+    <translation>Eine Änderung, die %1 mit Samsa vorgenommen wurde, könnte die Ursache sein.</translation></message>
   <message><source>A consumer joins but makes no progress in %1.</source>
     <translation>Ein Consumer tritt bei, kommt aber in %1 nicht weiter.</translation></message>
   <message><source>A consumer that crashes as soon as it joins would look the same.</source>
@@ -5969,6 +5840,8 @@
     <translation>Ein statisches Mitglied behält seine Partitionen, bis seine Sitzung abläuft.</translation></message>
   <message><source>Abort the hanging transaction.</source>
     <translation>Brechen Sie die hängende Transaktion ab.</translation></message>
+  <message numerus="yes"><source>About %Ln message(s) were deleted before the group read them.</source>
+    <translation><numerusform>Etwa %Ln Nachricht wurde gelöscht, bevor die Gruppe sie gelesen hat.</numerusform><numerusform>Etwa %Ln Nachrichten wurden gelöscht, bevor die Gruppe sie gelesen hat.</numerusform></translation></message>
   <message><source>Add a fifth consumer.</source>
     <translation>Fügen Sie einen fünften Consumer hinzu.</translation></message>
   <message><source>Add a fourth consumer.</source>
@@ -6217,6 +6090,8 @@
     <translation>Die Gruppe hängt in %1 fest.</translation></message>
   <message><source>The group is stuck in a rebalance.</source>
     <translation>Die Gruppe hängt in einem Rebalancing fest.</translation></message>
+  <message><source>The group is too slow, and is losing messages.</source>
+    <translation>Die Gruppe ist zu langsam und verliert Nachrichten.</translation></message>
   <message><source>The group keeps rebalancing.</source>
     <translation>Die Gruppe ist immer wieder im Rebalancing.</translation></message>
   <message><source>The group keeps rereading the same messages in %1.</source>
@@ -6283,6 +6158,8 @@
     <translation>Der Offset hat sich seit %1 nicht bewegt. Dasselbe Mitglied arbeitet noch andere Partitionen ab, was der Grund sein kann.</translation></message>
   <message><source>The oldest uncommitted message is at offset %1 of %2.</source>
     <translation>Die älteste nicht committete Nachricht liegt bei Offset %1 von %2.</translation></message>
+  <message><source>The oldest unread message is %1 old.</source>
+    <translation>Die älteste ungelesene Nachricht ist %1 alt.</translation></message>
   <message><source>The other members commit regularly, but Samsa has not yet seen this one do so.</source>
     <translation>Die anderen Mitglieder committen regelmäßig, aber bei diesem hat Samsa das noch nicht gesehen.</translation></message>
   <message><source>The others have less to read, so their speed is not known.</source>
@@ -6303,6 +6180,8 @@
     <translation>Zuvor lasen sie %1, also hat etwas sie gebremst.</translation></message>
   <message><source>This is not urgent.</source>
     <translation>Das ist nicht dringend.</translation></message>
+  <message><source>Undo that change if it was a mistake.</source>
+    <translation>Machen Sie diese Änderung rückgängig, falls sie ein Versehen war.</translation></message>
   <message><source>Unread messages in %1 are past the retention limit.</source>
     <translation>Ungelesene Nachrichten in %1 haben die Retention-Grenze überschritten.</translation></message>
   <message numerus="yes"><source>Up to %Ln message(s) were deleted before the group read them.</source>
@@ -6327,6 +6206,8 @@
     <translation>gelöscht</translation></message>
   <message><source>diagnose group %1</source>
     <translation>Gruppe %1 diagnostizieren</translation></message>
+  <message><source>expired unread</source>
+    <translation>ungelesen verfallen</translation></message>
   <message><source>falling behind</source>
     <translation>fällt zurück</translation></message>
   <message><source>going in circles</source>
@@ -6339,18 +6220,20 @@
     <translation>heiße Partition</translation></message>
   <message><source>in %1 or more</source>
     <translation>in %1 oder später</translation></message>
+  <message><source>in %1 to %2</source>
+    <translation>in %1 bis %2</translation></message>
   <message><source>in about %1</source>
     <translation>in etwa %1</translation></message>
   <message><source>keeping up</source>
     <translation>hält Schritt</translation></message>
   <message><source>may be throttled</source>
     <translation>evtl. gedrosselt</translation></message>
-  <message><source>messages expired</source>
-    <translation>Nachrichten verfallen</translation></message>
   <message><source>more traffic</source>
     <translation>mehr Traffic</translation></message>
   <message><source>no member</source>
     <translation>kein Mitglied</translation></message>
+  <message><source>no offsets</source>
+    <translation>keine Offsets</translation></message>
   <message><source>not being read</source>
     <translation>wird nicht gelesen</translation></message>
   <message><source>not known yet</source>
@@ -6363,12 +6246,18 @@
     <translation>eine Nachricht übrig</translation></message>
   <message><source>open transaction</source>
     <translation>offene Transaktion</translation></message>
+  <message><source>past the end</source>
+    <translation>hinter dem Ende</translation></message>
   <message><source>read periodically</source>
     <translation>periodisch gelesen</translation></message>
   <message><source>reading again</source>
     <translation>liest erneut</translation></message>
   <message><source>rebalancing</source>
     <translation>Rebalancing</translation></message>
+  <message><source>recovering</source>
+    <translation>erholt sich</translation></message>
+  <message><source>replay</source>
+    <translation>Replay</translation></message>
   <message><source>rising in a wave</source>
     <translation>Rückstand durch Welle</translation></message>
   <message><source>slow member</source>
@@ -8413,32 +8302,20 @@
     <translation>%1 Gruppen wieder sichtbar</translation></message>
   <message><source>%1 more</source>
     <translation>%1 weitere</translation></message>
-  <message><source>%1 now has %2, up from %3</source>
-    <translation>%1 hat jetzt %2, vorher %3</translation></message>
-  <message><source>%1 topics created</source>
-    <translation>%1 Topics erstellt</translation></message>
-  <message><source>%1 topics deleted</source>
-    <translation>%1 Topics gelöscht</translation></message>
   <message><source>%1 topics no longer visible</source>
     <translation>%1 Topics nicht mehr sichtbar</translation></message>
   <message><source>%1 topics visible again</source>
     <translation>%1 Topics wieder sichtbar</translation></message>
-  <message><source>%1, %2, %3</source>
-    <translation>%1, %2, %3</translation></message>
   <message numerus="yes"><source>%1, %n member(s)</source>
     <translation><numerusform>%1, %n Mitglied</numerusform><numerusform>%1, %n Mitglieder</numerusform></translation></message>
   <message numerus="yes"><source>%Ln partition(s) under min ISR</source>
     <translation><numerusform>%Ln Partition unter Min-ISR</numerusform><numerusform>%Ln Partitionen unter Min-ISR</numerusform></translation></message>
   <message numerus="yes"><source>%n leader(s) moved</source>
     <translation><numerusform>%n Leader gewechselt</numerusform><numerusform>%n Leader gewechselt</numerusform></translation></message>
-  <message numerus="yes"><source>%n partition(s)</source>
-    <translation><numerusform>%n Partition</numerusform><numerusform>%n Partitionen</numerusform></translation></message>
   <message numerus="yes"><source>%n partition(s) have a leader again</source>
     <translation><numerusform>%n Partition hat wieder einen Leader</numerusform><numerusform>%n Partitionen haben wieder einen Leader</numerusform></translation></message>
   <message numerus="yes"><source>%n partition(s) without a leader</source>
     <translation><numerusform>%n Partition ohne Leader</numerusform><numerusform>%n Partitionen ohne Leader</numerusform></translation></message>
-  <message numerus="yes"><source>%n replica(s)</source>
-    <translation><numerusform>%n Replikat</numerusform><numerusform>%n Replikate</numerusform></translation></message>
   <message><source>broker %1</source>
     <translation>Broker %1</translation></message>
   <message><source>broker %1 back in sync</source>
@@ -8477,10 +8354,6 @@
     <translation>kein Quorum</translation></message>
   <message><source>node %1 leads</source>
     <translation>Knoten %1 ist Leader</translation></message>
-  <message><source>partitions added</source>
-    <translation>Partitionen hinzugefügt</translation></message>
-  <message><source>partitions added to %1 topics</source>
-    <translation>Partitionen zu %1 Topics hinzugefügt</translation></message>
   <message><source>quorum leader moved</source>
     <translation>Quorum-Leader gewechselt</translation></message>
   <message><source>registered at %1</source>
@@ -8493,8 +8366,6 @@
     <translation>der Cluster listet ihn noch unter %1 auf</translation></message>
   <message><source>the quorum is back</source>
     <translation>das Quorum ist zurück</translation></message>
-  <message><source>topic created</source>
-    <translation>Topic erstellt</translation></message>
   <message><source>writes with acks=all are refused: %1</source>
     <translation>Schreibzugriffe mit acks=all werden abgelehnt: %1</translation></message>
 </context>
@@ -8689,8 +8560,6 @@
 </context>
 <context>
   <name>FindAnything</name>
-  <message><source>%1 · production</source>
-    <translation>%1 · Produktion</translation></message>
   <message><source>Group</source>
     <translation>Gruppe</translation></message>
   <message><source>Topic</source>
@@ -8720,30 +8589,18 @@
     <translation>%1 ist fehlgeschlagen</translation></message>
   <message><source>%1 has failed tasks</source>
     <translation>%1 hat fehlgeschlagene Tasks</translation></message>
-  <message><source>%1 has gone silent</source>
-    <translation>%1 ist still geworden</translation></message>
-  <message><source>%1 has missed messages</source>
-    <translation>%1 hat Nachrichten verpasst</translation></message>
   <message><source>%1 has offline partitions</source>
     <translation>%1 hat Partitionen, die offline sind</translation></message>
   <message><source>%1 has partitions whose leader does not answer</source>
     <translation>%1 hat Partitionen, deren Leader nicht antwortet</translation></message>
   <message><source>%1 has received dead letters</source>
     <translation>%1 hat Dead Letters erhalten</translation></message>
-  <message><source>%1 has stalled</source>
-    <translation>%1 stockt</translation></message>
-  <message><source>%1 has stopped</source>
-    <translation>%1 ist gestoppt</translation></message>
   <message><source>%1 holds dead letters</source>
     <translation>%1 enthält Dead Letters</translation></message>
-  <message><source>%1 is falling behind</source>
-    <translation>%1 fällt zurück</translation></message>
   <message><source>%1 is not responding</source>
     <translation>%1 antwortet nicht</translation></message>
   <message><source>%1 is not running</source>
     <translation>%1 läuft nicht</translation></message>
-  <message><source>%1 keeps rebalancing</source>
-    <translation>%1 ist immer wieder im Rebalancing</translation></message>
   <message numerus="yes"><source>%1 reader(s) and writer(s)</source>
     <translation><numerusform>%1 Leser oder Schreiber</numerusform><numerusform>%1 Leser und Schreiber</numerusform></translation></message>
   <message><source>%1 refuses writes</source>
@@ -8754,8 +8611,6 @@
     <translation>%1-Source</translation></message>
   <message numerus="yes"><source>%1 topic(s)</source>
     <translation><numerusform>%1 Topic</numerusform><numerusform>%1 Topics</numerusform></translation></message>
-  <message numerus="yes"><source>%1, %n member(s)</source>
-    <translation><numerusform>%1, %n Mitglied</numerusform><numerusform>%1, %n Mitglieder</numerusform></translation></message>
   <message numerus="yes"><source>%1, %n task(s)</source>
     <translation><numerusform>%1, %n Task</numerusform><numerusform>%1, %n Tasks</numerusform></translation></message>
   <message><source>%1, as of %2</source>
@@ -8764,6 +8619,8 @@
     <translation>%1, Lag %2</translation></message>
   <message><source>%1, lag unknown</source>
     <translation>%1, Lag unbekannt</translation></message>
+  <message><source>%1: %2</source>
+    <translation>%1: %2</translation></message>
   <message><source>%1: last read %2</source>
     <translation>%1: zuletzt gelesen %2</translation></message>
   <message numerus="yes"><source>%n below min ISR</source>
@@ -8836,10 +8693,6 @@
     <translation>Art</translation></message>
   <message><source>Lag</source>
     <translation>Lag</translation></message>
-  <message><source>Lag %1, growing</source>
-    <translation>Lag %1, wächst</translation></message>
-  <message><source>Lag %1, growing %2</source>
-    <translation>Lag %1, wächst um %2</translation></message>
   <message><source>Last seen at %1</source>
     <translation>Zuletzt gesehen: %1</translation></message>
   <message><source>Left out: %1.</source>
@@ -8900,8 +8753,6 @@
     <translation>Producer werden genannt, wenn sie seit %1 geschrieben haben oder eine Transaktions-ID haben.</translation></message>
   <message><source>Rate</source>
     <translation>Rate</translation></message>
-  <message><source>Rewound, lag %1</source>
-    <translation>Zurückgespult, Lag %1</translation></message>
   <message><source>Severity</source>
     <translation>Schweregrad</translation></message>
   <message><source>Share group</source>
@@ -8912,14 +8763,10 @@
     <translation>Nur anzeigen, was diesem vor- oder nachgelagert ist. * und ? sind erlaubt.</translation></message>
   <message><source>Show who writes and reads each topic</source>
     <translation>Anzeigen, wer jedes Topic schreibt und liest</translation></message>
-  <message><source>Stalled, lag %1</source>
-    <translation>Stockt, Lag %1</translation></message>
   <message><source>State unknown</source>
     <translation>Zustand unbekannt</translation></message>
   <message><source>Status</source>
     <translation>Status</translation></message>
-  <message><source>Stopped, lag %1</source>
-    <translation>Gestoppt, Lag %1</translation></message>
   <message><source>Streams application</source>
     <translation>Streams-Anwendung</translation></message>
   <message><source>Streams group</source>
@@ -9198,8 +9045,6 @@
     <translation>%1 auf %2</translation></message>
   <message><source>%1 read again</source>
     <translation>%1 erneut gelesen</translation></message>
-  <message><source>%1 since %2</source>
-    <translation>%1 seit %2</translation></message>
   <message><source>%1 skipped</source>
     <translation>%1 übersprungen</translation></message>
   <message><source>%1 still exists</source>
@@ -9420,8 +9265,6 @@
     <translation>Die Gruppe hat möglicherweise Offsets in anderen Topics, die nicht zurückgesetzt werden. Grund: %1.</translation></message>
   <message><source>The group rebalances. Messages that the member has read but not committed will be read again.</source>
     <translation>Die Gruppe führt ein Rebalancing durch. Nachrichten, die das Mitglied gelesen, aber nicht committet hat, werden erneut gelesen.</translation></message>
-  <message><source>The group seems to be recovering.</source>
-    <translation>Die Gruppe scheint sich zu erholen.</translation></message>
   <message><source>The group starts at the current end of this topic.</source>
     <translation>Die Gruppe beginnt am aktuellen Ende dieses Topics.</translation></message>
   <message><source>The group.</source>
@@ -9500,12 +9343,8 @@
     <translation>ein Offset kann nicht negativ sein; verwenden Sie --shift-by, um zurückzugehen</translation></message>
   <message><source>archived</source>
     <translation>archiviert</translation></message>
-  <message><source>behind</source>
-    <translation>im Rückstand</translation></message>
   <message><source>broker %1</source>
     <translation>Broker %1</translation></message>
-  <message><source>caught up</source>
-    <translation>aufgeholt</translation></message>
   <message><source>choose exactly one of %1</source>
     <translation>wählen Sie genau eines davon: %1</translation></message>
   <message><source>committing</source>
@@ -9540,8 +9379,6 @@
     <translation>Zeile %1 gibt für %2 einen zweiten Offset an</translation></message>
   <message><source>line %1 is not TOPIC,PARTITION,OFFSET with plain digits, such as orders,0,1200</source>
     <translation>Zeile %1 hat nicht die Form TOPIC,PARTITION,OFFSET mit reinen Ziffern, etwa orders,0,1200</translation></message>
-  <message><source>no offsets</source>
-    <translation>keine Offsets</translation></message>
   <message><source>none of the offsets is in %1</source>
     <translation>keiner der Offsets gehört zu %1</translation></message>
   <message><source>none skipped or read again</source>
@@ -9556,8 +9393,6 @@
     <translation>Rebalancing</translation></message>
   <message><source>remove a member from %1</source>
     <translation>ein Mitglied aus %1 entfernen</translation></message>
-  <message><source>replay</source>
-    <translation>Replay</translation></message>
   <message><source>reset offsets</source>
     <translation>Offsets zurücksetzen</translation></message>
   <message><source>reset offsets of %1</source>
@@ -9613,12 +9448,10 @@
 </context>
 <context>
   <name>GroupsPage</name>
-  <message><source>%L1 stalled</source>
-    <translation>%L1 stockend</translation></message>
-  <message><source>%L1 stopped</source>
-    <translation>%L1 gestoppt</translation></message>
-  <message numerus="yes"><source>%Ln behind</source>
-    <translation><numerusform>%Ln im Rückstand</numerusform><numerusform>%Ln im Rückstand</numerusform></translation></message>
+  <message><source>%L1 %2</source>
+    <translation>%L1 %2</translation></message>
+  <message numerus="yes"><source>%Ln problem(s)</source>
+    <translation><numerusform>%Ln Problem</numerusform><numerusform>%Ln Probleme</numerusform></translation></message>
 </context>
 <context>
   <name>HealthEvidence</name>
@@ -9660,6 +9493,185 @@
     <translation>angehalten</translation></message>
   <message><source>running</source>
     <translation>läuft</translation></message>
+</context>
+<context>
+  <name>Inventory</name>
+  <message><source>%1 of %2</source>
+    <translation>%1 von %2</translation></message>
+  <message><source>%1 of %2 is no longer set.</source>
+    <translation>%1 von %2 ist nicht mehr gesetzt.</translation></message>
+  <message><source>%1 of %2 was changed.</source>
+    <translation>%1 von %2 wurde geändert.</translation></message>
+  <message><source>%1 of %2 was set to %3.</source>
+    <translation>%1 von %2 wurde auf %3 gesetzt.</translation></message>
+  <message><source>%1 of %2 went from %3 to %4.</source>
+    <translation>%1 von %2 wurde von %3 auf %4 geändert.</translation></message>
+  <message><source>%1 was changed</source>
+    <translation>der Änderung von %1</translation></message>
+  <message><source>%1 was created</source>
+    <translation>dem Erstellen von %1</translation></message>
+  <message><source>%1 was deleted</source>
+    <translation>dem Löschen von %1</translation></message>
+  <message><source>%1 was deleted and created again</source>
+    <translation>dem Löschen und Neuerstellen von %1</translation></message>
+  <message><source>%1 went from %2 to %3 partitions.</source>
+    <translation>%1 wurde von %2 auf %3 Partitionen erweitert.</translation></message>
+  <message numerus="yes"><source>%Ln ACL(s) were added for %1.</source>
+    <translation><numerusform>%Ln ACL wurde für %1 hinzugefügt.</numerusform><numerusform>%Ln ACLs wurden für %1 hinzugefügt.</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln ACL(s) were removed from %1.</source>
+    <translation><numerusform>%Ln ACL wurde für %1 entfernt.</numerusform><numerusform>%Ln ACLs wurden für %1 entfernt.</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln setting(s) of %1 were changed.</source>
+    <translation><numerusform>%Ln Einstellung von %1 wurde geändert.</numerusform><numerusform>%Ln Einstellungen von %1 wurden geändert.</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln topic(s)</source>
+    <translation><numerusform>%Ln Topic</numerusform><numerusform>%Ln Topics</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln topic(s) got more partitions: %1.</source>
+    <translation><numerusform>%Ln Topic hat mehr Partitionen erhalten: %1.</numerusform><numerusform>%Ln Topics haben mehr Partitionen erhalten: %1.</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln topic(s) were created: %1.</source>
+    <translation><numerusform>%Ln Topic wurde erstellt: %1.</numerusform><numerusform>%Ln Topics wurden erstellt: %1.</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln topic(s) were deleted and created again: %1.</source>
+    <translation><numerusform>%Ln Topic wurde gelöscht und neu erstellt: %1.</numerusform><numerusform>%Ln Topics wurden gelöscht und neu erstellt: %1.</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln topic(s) were deleted: %1.</source>
+    <translation><numerusform>%Ln Topic wurde gelöscht: %1.</numerusform><numerusform>%Ln Topics wurden gelöscht: %1.</numerusform></translation></message>
+  <message><source>ACL added</source>
+    <translation>ACL hinzugefügt</translation></message>
+  <message><source>ACL removed</source>
+    <translation>ACL entfernt</translation></message>
+  <message><source>After</source>
+    <translation>Nachher</translation></message>
+  <message><source>An ACL was added: %1.</source>
+    <translation>Eine ACL wurde hinzugefügt: %1.</translation></message>
+  <message><source>An ACL was removed: %1.</source>
+    <translation>Eine ACL wurde entfernt: %1.</translation></message>
+  <message><source>Audit entry</source>
+    <translation>Audit-Eintrag</translation></message>
+  <message><source>Before</source>
+    <translation>Vorher</translation></message>
+  <message><source>By</source>
+    <translation>Von</translation></message>
+  <message><source>Change</source>
+    <translation>Änderung</translation></message>
+  <message><source>Changed</source>
+    <translation>Geändert</translation></message>
+  <message><source>Changes</source>
+    <translation>Änderungen</translation></message>
+  <message><source>Created</source>
+    <translation>Erstellt</translation></message>
+  <message><source>Deleted</source>
+    <translation>Gelöscht</translation></message>
+  <message><source>ID</source>
+    <translation>ID</translation></message>
+  <message><source>It compares the cluster with what Samsa last saw, in the window, in samsa watch or with this command. Each change was made between two times.</source>
+    <translation>Der Befehl vergleicht den Cluster mit dem, was Samsa zuletzt gesehen hat: im Fenster, in samsa watch oder mit diesem Befehl. Jede Änderung liegt zwischen zwei Zeitpunkten.</translation></message>
+  <message><source>Items</source>
+    <translation>Einträge</translation></message>
+  <message><source>Kafka cannot remove partitions</source>
+    <translation>Kafka kann keine Partitionen entfernen</translation></message>
+  <message><source>Kind</source>
+    <translation>Art</translation></message>
+  <message><source>List changes to topics, settings, ACLs and quotas, whoever made them</source>
+    <translation>Änderungen an Topics, Einstellungen, ACLs und Quotas auflisten, gleich von wem</translation></message>
+  <message><source>Messages that have been deleted in the meantime will not return.</source>
+    <translation>Inzwischen gelöschte Nachrichten kehren nicht zurück.</translation></message>
+  <message><source>Only changes from this time on, such as 2h or 2026-11-26.</source>
+    <translation>Nur Änderungen ab diesem Zeitpunkt, etwa 2h oder 2026-11-26.</translation></message>
+  <message><source>Partitions added</source>
+    <translation>Partitionen hinzugefügt</translation></message>
+  <message><source>Quota changed</source>
+    <translation>Quota geändert</translation></message>
+  <message><source>Samsa</source>
+    <translation>Samsa</translation></message>
+  <message><source>Samsa has seen no change in this period.</source>
+    <translation>Samsa hat in diesem Zeitraum keine Änderung gesehen.</translation></message>
+  <message><source>Samsa made this change, so undo entry %1 of the audit log instead</source>
+    <translation>Samsa hat diese Änderung vorgenommen; machen Sie stattdessen Eintrag %1 des Audit-Logs rückgängig</translation></message>
+  <message><source>Setting changed</source>
+    <translation>Einstellung geändert</translation></message>
+  <message><source>Take back a change that another client has made</source>
+    <translation>Eine Änderung eines anderen Clients zurücknehmen</translation></message>
+  <message><source>The change was made %1 %2.</source><comment>by whom, and when</comment>
+    <translation>Die Änderung wurde %1 %2 vorgenommen.</translation></message>
+  <message><source>The change's ID, from samsa state changes.</source>
+    <translation>Die ID der Änderung, aus samsa state changes.</translation></message>
+  <message><source>The deleted messages and committed offsets will not return.</source>
+    <translation>Die gelöschten Nachrichten und committeten Offsets kehren nicht zurück.</translation></message>
+  <message><source>The topic %1 was created.</source>
+    <translation>Das Topic %1 wurde erstellt.</translation></message>
+  <message><source>The topic %1 was deleted and created again.</source>
+    <translation>Das Topic %1 wurde gelöscht und neu erstellt.</translation></message>
+  <message><source>The topic %1 was deleted.</source>
+    <translation>Das Topic %1 wurde gelöscht.</translation></message>
+  <message><source>These stay as they are, because they have been changed again or their old value is a secret: %1.</source>
+    <translation>Folgendes bleibt, wie es ist, weil es erneut geändert wurde oder der alte Wert ein Secret ist: %1.</translation></message>
+  <message><source>Topic created</source>
+    <translation>Topic erstellt</translation></message>
+  <message><source>Topic deleted</source>
+    <translation>Topic gelöscht</translation></message>
+  <message><source>Topic recreated</source>
+    <translation>Topic neu erstellt</translation></message>
+  <message><source>Undo</source>
+    <translation>Rückgängig</translation></message>
+  <message><source>Undo another client's change</source>
+    <translation>Änderung eines anderen Clients rückgängig machen</translation></message>
+  <message><source>Undo: %1</source>
+    <translation>Rückgängig: %1</translation></message>
+  <message><source>Watched</source>
+    <translation>Beobachtet</translation></message>
+  <message><source>What has been changed again since stays as it is. Deleted messages do not return.</source>
+    <translation>Was seitdem erneut geändert wurde, bleibt, wie es ist. Gelöschte Nachrichten kehren nicht zurück.</translation></message>
+  <message><source>a quota was changed</source>
+    <translation>der Änderung einer Quota</translation></message>
+  <message><source>an ACL was added</source>
+    <translation>dem Hinzufügen einer ACL</translation></message>
+  <message><source>an ACL was removed</source>
+    <translation>dem Entfernen einer ACL</translation></message>
+  <message><source>another client</source>
+    <translation>anderer Client</translation></message>
+  <message><source>another cluster now answers at this address</source>
+    <translation>unter dieser Adresse antwortet jetzt ein anderer Cluster</translation></message>
+  <message><source>at %1</source>
+    <translation>um %1</translation></message>
+  <message><source>between %1 and %2</source>
+    <translation>zwischen %1 und %2</translation></message>
+  <message><source>by Samsa</source>
+    <translation>von Samsa</translation></message>
+  <message><source>by another client</source>
+    <translation>von einem anderen Client</translation></message>
+  <message><source>no broker is up</source>
+    <translation>kein Broker läuft</translation></message>
+  <message><source>no limit</source>
+    <translation>unbegrenzt</translation></message>
+  <message><source>partitions were added to %1</source>
+    <translation>dem Hinzufügen von Partitionen zu %1</translation></message>
+  <message><source>present</source>
+    <translation>vorhanden</translation></message>
+  <message><source>the ACLs could not be read (%1)</source>
+    <translation>die ACLs konnten nicht gelesen werden (%1)</translation></message>
+  <message><source>the brokers do not agree on a recent change yet</source>
+    <translation>die Broker sind sich über eine kürzliche Änderung noch nicht einig</translation></message>
+  <message><source>the cluster could not be read (%1)</source>
+    <translation>der Cluster konnte nicht gelesen werden (%1)</translation></message>
+  <message><source>the default</source>
+    <translation>Standard</translation></message>
+  <message><source>the messages of the old topic are gone</source>
+    <translation>die Nachrichten des alten Topics sind verloren</translation></message>
+  <message><source>the old value is a secret, which Samsa does not keep</source>
+    <translation>der alte Wert ist ein Secret, das Samsa nicht speichert</translation></message>
+  <message><source>the quotas could not be read (%1)</source>
+    <translation>die Quotas konnten nicht gelesen werden (%1)</translation></message>
+  <message><source>the settings of a broker could not be read (%1)</source>
+    <translation>die Einstellungen eines Brokers konnten nicht gelesen werden (%1)</translation></message>
+  <message><source>the settings of some topics could not be read (%1)</source>
+    <translation>die Einstellungen einiger Topics konnten nicht gelesen werden (%1)</translation></message>
+  <message><source>the undo has not been planned</source>
+    <translation>das Rückgängigmachen wurde nicht geplant</translation></message>
+  <message><source>this cluster has no such change</source>
+    <translation>in diesem Cluster gibt es keine solche Änderung</translation></message>
+  <message><source>this has been changed again since: %1</source>
+    <translation>das wurde seitdem erneut geändert: %1</translation></message>
+  <message><source>this is Samsa's first look at the cluster, so it has nothing to compare with</source>
+    <translation>Samsa sieht den Cluster zum ersten Mal und hat daher nichts zum Vergleichen</translation></message>
+  <message><source>undo change %1</source>
+    <translation>Änderung %1 rückgängig machen</translation></message>
 </context>
 <context>
   <name>JsonNode</name>
@@ -10722,6 +10734,8 @@
     <translation>die Mitglieder der Gruppe konnten nicht gelesen werden</translation></message>
   <message><source>the offsets of %1 were counted, but not its messages</source>
     <translation>die Offsets von %1 wurden gezählt, nicht aber die Nachrichten</translation></message>
+  <message><source>the oldest unread message may have arrived much later than its timestamp says</source>
+    <translation>die älteste ungelesene Nachricht könnte viel später angekommen sein, als ihr Zeitstempel angibt</translation></message>
   <message><source>the timestamp of the oldest unread message is not known</source>
     <translation>der Zeitstempel der ältesten ungelesenen Nachricht ist unbekannt</translation></message>
   <message><source>the topic %1 is not visible to this login, or does not exist</source>
@@ -13097,268 +13111,66 @@
   <name>Overview</name>
   <message><source>%1 %2</source>
     <translation>%2 %1</translation></message>
-  <message><source>%1 It looks fine now, and Samsa is checking that it stays that way.</source>
-    <translation>%1 Jetzt sieht es gut aus, und Samsa prüft, ob das so bleibt.</translation></message>
-  <message><source>%1 It usually gets about %2.</source>
-    <translation>%1 Gewöhnlich erhält es etwa %2.</translation></message>
-  <message><source>%1 Samsa last saw this at %2.</source>
-    <translation>%1 Samsa hat das zuletzt um %2 gesehen.</translation></message>
-  <message numerus="yes"><source>%1 There are %Ln more problem(s) of this kind.</source>
-    <translation><numerusform>%1 Es gibt %Ln weiteres Problem dieser Art.</numerusform><numerusform>%1 Es gibt %Ln weitere Probleme dieser Art.</numerusform></translation></message>
-  <message><source>%1 alerts are firing, among them %2.</source>
-    <translation>%1 Alarme sind ausgelöst, darunter %2.</translation></message>
-  <message><source>%1 behind</source>
-    <translation>%1 im Rückstand</translation></message>
-  <message><source>%1 busy topics have gone silent, and %2 is usually the busiest.</source>
-    <translation>%1 aktive Topics sind still geworden, und %2 ist gewöhnlich das aktivste.</translation></message>
-  <message><source>%1 connectors have failed or have failed tasks, among them %2.</source>
-    <translation>%1 Connectors sind fehlgeschlagen oder haben fehlgeschlagene Tasks, darunter %2.</translation></message>
-  <message><source>%1 dead-letter topics hold messages, and %2 has the most: %3.</source>
-    <translation>%1 Dead-Letter-Topics enthalten Nachrichten. Die meisten liegen in %2: %3.</translation></message>
-  <message><source>%1 down</source>
-    <translation>%1 ausgefallen</translation></message>
-  <message><source>%1 failed</source>
-    <translation>%1 fehlerhaft</translation></message>
-  <message><source>%1 groups are falling behind, and %2 is furthest behind.</source>
-    <translation>%1 Gruppen fallen zurück, und %2 ist am weitesten im Rückstand.</translation></message>
-  <message><source>%1 groups are stalled, and %2 is furthest behind.</source>
-    <translation>%1 Gruppen stocken, und %2 ist am weitesten im Rückstand.</translation></message>
-  <message><source>%1 groups have stopped reading, and %2 is furthest behind.</source>
-    <translation>%1 Gruppen lesen nicht mehr, und %2 ist am weitesten im Rückstand.</translation></message>
-  <message><source>%1 groups keep rebalancing, and %2 is furthest behind.</source>
-    <translation>%1 Gruppen sind immer wieder im Rebalancing, und %2 ist am weitesten im Rückstand.</translation></message>
-  <message numerus="yes"><source>%1 holds %2 dead letter(s) that are still to be sent again.</source>
-    <translation><numerusform>%1 enthält %2 Dead Letter, der noch erneut zu senden ist.</numerusform><numerusform>%1 enthält %2 Dead Letters, die noch erneut zu senden sind.</numerusform></translation></message>
   <message><source>%1 just now</source>
     <translation>soeben %1</translation></message>
-  <message numerus="yes"><source>%1 message(s) of %2 failed in %3 and are still to be sent again.</source>
-    <translation><numerusform>%1 Nachricht aus %2 ist in %3 fehlgeschlagen und noch erneut zu senden.</numerusform><numerusform>%1 Nachrichten aus %2 sind in %3 fehlgeschlagen und noch erneut zu senden.</numerusform></translation></message>
   <message><source>%1 of %2 up.</source>
     <translation>%1 von %2 in Betrieb.</translation></message>
-  <message numerus="yes"><source>%1 partition(s)</source>
-    <translation><numerusform>%1 Partition</numerusform><numerusform>%1 Partitionen</numerusform></translation></message>
-  <message><source>%1 paused</source>
-    <translation>%1 angehalten</translation></message>
-  <message><source>%1 rebalancing</source>
-    <translation>%1 Rebalancing</translation></message>
-  <message><source>%1 silent</source>
-    <translation>%1 still</translation></message>
-  <message><source>%1 stalled</source>
-    <translation>%1 stockend</translation></message>
-  <message><source>%1 stopped</source>
-    <translation>%1 gestoppt</translation></message>
-  <message><source>%1 with losses</source>
-    <translation>%1 mit Verlust</translation></message>
-  <message><source>%1: %2</source>
-    <translation>%1: %2</translation></message>
   <message numerus="yes"><source>%1; %Ln problem(s)</source>
     <translation><numerusform>%1; %Ln Problem</numerusform><numerusform>%1; %Ln Probleme</numerusform></translation></message>
-  <message numerus="yes"><source>%Ln alert(s)</source>
-    <translation><numerusform>%Ln Alarm</numerusform><numerusform>%Ln Alarme</numerusform></translation></message>
-  <message numerus="yes"><source>%Ln backup(s)</source>
-    <translation><numerusform>%Ln Sicherung</numerusform><numerusform>%Ln Sicherungen</numerusform></translation></message>
-  <message numerus="yes"><source>%Ln consumer group(s)</source>
-    <translation><numerusform>%Ln Consumer-Gruppe</numerusform><numerusform>%Ln Consumer-Gruppen</numerusform></translation></message>
-  <message numerus="yes"><source>%Ln problem(s) came and went in this period.</source>
-    <translation><numerusform>%Ln Problem trat in diesem Zeitraum vorübergehend auf.</numerusform><numerusform>%Ln Probleme traten in diesem Zeitraum vorübergehend auf.</numerusform></translation></message>
-  <message><source>A backup is overdue: %1.</source>
-    <translation>Eine Sicherung ist überfällig: %1.</translation></message>
-  <message><source>Alert</source>
-    <translation>Alarm</translation></message>
   <message><source>All %1 are up, and every replica is in sync.</source>
     <translation>Alle %1 sind in Betrieb, und jedes Replikat ist synchron.</translation></message>
-  <message><source>Backup</source>
-    <translation>Sicherung</translation></message>
-  <message><source>Backup overdue</source>
-    <translation>Sicherung überfällig</translation></message>
   <message><source>Broker</source>
     <translation>Broker</translation></message>
-  <message><source>Broker %1 is down, but every partition has a leader.</source>
-    <translation>Broker %1 ist ausgefallen, aber jede Partition hat einen Leader.</translation></message>
-  <message><source>Broker %1 is down.</source>
-    <translation>Broker %1 ist ausgefallen.</translation></message>
-  <message><source>Broker %1 is not responding.</source>
-    <translation>Broker %1 antwortet nicht.</translation></message>
-  <message><source>Broker %1 is paused.</source>
-    <translation>Broker %1 ist angehalten.</translation></message>
-  <message><source>Broker %1 reports lost messages: %2</source>
-    <translation>Broker %1 meldet verlorene Nachrichten: %2</translation></message>
-  <message><source>Broker down</source>
-    <translation>Broker ausgefallen</translation></message>
-  <message><source>Brokers %1 are down, but every partition has a leader.</source>
-    <translation>Die Broker %1 sind ausgefallen, aber jede Partition hat einen Leader.</translation></message>
-  <message><source>Brokers %1 are down.</source>
-    <translation>Die Broker %1 sind ausgefallen.</translation></message>
-  <message><source>Brokers %1 are not responding.</source>
-    <translation>Die Broker %1 antworten nicht.</translation></message>
-  <message><source>Brokers %1 are paused.</source>
-    <translation>Die Broker %1 sind angehalten.</translation></message>
   <message><source>Close</source>
     <translation>Schließen</translation></message>
   <message><source>Collecting data…</source>
     <translation>Daten werden gesammelt…</translation></message>
-  <message><source>Connector failed</source>
-    <translation>Connector-Fehler</translation></message>
   <message><source>Copy</source>
     <translation>Kopieren</translation></message>
-  <message><source>Dead letters</source>
-    <translation>Dead Letters</translation></message>
-  <message><source>Each is muted until it changes.</source>
-    <translation>Jedes ist stummgeschaltet, bis es sich ändert.</translation></message>
   <message><source>From</source>
     <translation>Von</translation></message>
-  <message><source>It is muted until %1.</source>
-    <translation>Es ist bis %1 stummgeschaltet.</translation></message>
-  <message><source>It is muted until it changes.</source>
-    <translation>Es ist stummgeschaltet, bis es sich ändert.</translation></message>
+  <message><source>It began and ended earlier, while Samsa was not watching.</source>
+    <translation>Es begann und endete früher, während Samsa nicht beobachtete.</translation></message>
+  <message><source>It began earlier, while Samsa was not watching.</source>
+    <translation>Es begann früher, während Samsa nicht beobachtete.</translation></message>
+  <message><source>It ended earlier, while Samsa was not watching.</source>
+    <translation>Es endete früher, während Samsa nicht beobachtete.</translation></message>
   <message><source>It was already running when Samsa connected. Kafka does not report its start time.</source>
     <translation>Er lief bereits, als Samsa sich verband. Kafka meldet seine Startzeit nicht.</translation></message>
-  <message><source>Kafka Connect could not be read, so connectors may have failed unnoticed.</source>
-    <translation>Kafka Connect konnte nicht gelesen werden, daher können Connectors unbemerkt fehlgeschlagen sein.</translation></message>
-  <message><source>Messages expired before %1 groups read them, and %2 lost the most.</source>
-    <translation>Nachrichten sind verfallen, bevor %1 Gruppen sie gelesen haben, und %2 hat die meisten verloren.</translation></message>
-  <message><source>Messages lost</source>
-    <translation>Nachrichtenverlust</translation></message>
   <message><source>Needs attention</source>
     <translation>Handlungsbedarf</translation></message>
-  <message><source>No answer</source>
-    <translation>Keine Antwort</translation></message>
   <message><source>No consumer groups are known, but %1.</source>
     <translation>Es sind keine Consumer-Gruppen bekannt, aber %1.</translation></message>
   <message><source>No consumer groups are visible to this login.</source>
     <translation>Für diese Anmeldung sind keine Consumer-Gruppen sichtbar.</translation></message>
   <message><source>No consumer groups in this cluster.</source>
     <translation>Keine Consumer-Gruppen in diesem Cluster.</translation></message>
-  <message><source>No problem ended in this period.</source>
-    <translation>In diesem Zeitraum wurde kein Problem behoben.</translation></message>
-  <message><source>No problem has ended since Samsa started watching at %1.</source>
-    <translation>Seit Beginn der Beobachtung um %1 wurde kein Problem behoben.</translation></message>
-  <message numerus="yes"><source>No problems in the last %n day(s).</source>
-    <translation><numerusform>Keine Probleme in den letzten 24 Stunden.</numerusform><numerusform>Keine Probleme in den letzten %n Tagen.</numerusform></translation></message>
-  <message numerus="yes"><source>No problems in the last %n hour(s).</source>
-    <translation><numerusform>Keine Probleme in der letzten Stunde.</numerusform><numerusform>Keine Probleme in den letzten %n Stunden.</numerusform></translation></message>
-  <message numerus="yes"><source>No problems in the last %n minute(s).</source>
-    <translation><numerusform>Keine Probleme in der letzten Minute.</numerusform><numerusform>Keine Probleme in den letzten %n Minuten.</numerusform></translation></message>
-  <message><source>No problems in the last hour.</source>
-    <translation>Keine Probleme in der letzten Stunde.</translation></message>
-  <message><source>No problems in this period.</source>
-    <translation>Keine Probleme in diesem Zeitraum.</translation></message>
-  <message><source>No problems since Samsa started watching at %1.</source>
-    <translation>Keine Probleme seit Beginn der Beobachtung um %1.</translation></message>
-  <message><source>No quorum</source>
-    <translation>Kein Quorum</translation></message>
   <message><source>No topics are visible to this login.</source>
     <translation>Für diese Anmeldung sind keine Topics sichtbar.</translation></message>
   <message><source>No traffic at the moment.</source>
     <translation>Zurzeit kein Traffic.</translation></message>
-  <message numerus="yes"><source>Nobody can read or write %1 partition(s), because no leader answers.</source>
-    <translation><numerusform>Lesen und Schreiben ist in %1 Partition nicht möglich, weil kein Leader antwortet.</numerusform><numerusform>Lesen und Schreiben ist in %1 Partitionen nicht möglich, weil kein Leader antwortet.</numerusform></translation></message>
-  <message><source>Not responding</source>
-    <translation>Antwortet nicht</translation></message>
-  <message><source>Offline</source>
-    <translation>Offline</translation></message>
   <message><source>Only internal topics have traffic at the moment.</source>
     <translation>Im Moment haben nur interne Topics Traffic.</translation></message>
-  <message><source>Open dead letters</source>
-    <translation>Dead Letters öffnen</translation></message>
-  <message><source>Open the lab</source>
-    <translation>Labor öffnen</translation></message>
-  <message><source>Paused</source>
-    <translation>Angehalten</translation></message>
-  <message><source>Problems from other times are listed only for the groups in the chart.</source>
-    <translation>Probleme aus anderen Zeiten werden nur für die Gruppen im Diagramm aufgeführt.</translation></message>
-  <message numerus="yes"><source>Producers with acks=all cannot write to %1 partition(s), because too few replicas are in sync.</source>
-    <translation><numerusform>Producer mit acks=all können nicht in %1 Partition schreiben, weil zu wenige Replikate synchron sind.</numerusform><numerusform>Producer mit acks=all können nicht in %1 Partitionen schreiben, weil zu wenige Replikate synchron sind.</numerusform></translation></message>
   <message><source>Production, needs attention</source>
     <translation>Produktion, Handlungsbedarf</translation></message>
-  <message><source>Recovering</source>
-    <translation>Erholt sich</translation></message>
-  <message><source>Registry down</source>
-    <translation>Registry ausgefallen</translation></message>
-  <message numerus="yes"><source>Replicas are out of sync in %1 partition(s).</source>
-    <translation><numerusform>In %1 Partition sind Replikate nicht synchron.</numerusform><numerusform>In %1 Partitionen sind Replikate nicht synchron.</numerusform></translation></message>
-  <message><source>Resume broker %1</source>
-    <translation>Broker %1 fortsetzen</translation></message>
-  <message><source>Samsa did not watch all of it.</source>
-    <translation>Samsa hat nicht den ganzen Zeitraum beobachtet.</translation></message>
-  <message><source>Samsa has been watching since %1.</source>
-    <translation>Samsa beobachtet seit %1.</translation></message>
-  <message><source>Samsa has not seen enough commits</source>
-    <translation>Samsa hat noch nicht genug Commits gesehen</translation></message>
-  <message><source>Samsa has not watched the cluster in this period.</source>
-    <translation>Samsa hat den Cluster in diesem Zeitraum nicht beobachtet.</translation></message>
   <message><source>Samsa has paused the cluster for a snapshot or a rewind.</source>
     <translation>Samsa hat den Cluster für einen Snapshot oder zum Zurückspulen angehalten.</translation></message>
-  <message><source>Samsa watched for only %1 of this period, and saw no problem end.</source>
-    <translation>Samsa hat nur %1 dieses Zeitraums beobachtet. In dieser Zeit wurde kein Problem behoben.</translation></message>
-  <message><source>See activity</source>
-    <translation>Aktivität ansehen</translation></message>
-  <message><source>See the error</source>
-    <translation>Fehler ansehen</translation></message>
-  <message><source>See why</source>
-    <translation>Grund ansehen</translation></message>
-  <message><source>Show alerts</source>
-    <translation>Alarme anzeigen</translation></message>
-  <message><source>Show backups</source>
-    <translation>Sicherungen anzeigen</translation></message>
-  <message><source>Show brokers</source>
-    <translation>Broker anzeigen</translation></message>
-  <message><source>Show connectors</source>
-    <translation>Connectors anzeigen</translation></message>
-  <message><source>Show groups</source>
-    <translation>Gruppen anzeigen</translation></message>
-  <message><source>Show schemas</source>
-    <translation>Schemas anzeigen</translation></message>
-  <message><source>Show the log</source>
-    <translation>Log anzeigen</translation></message>
-  <message><source>Show topics</source>
-    <translation>Topics anzeigen</translation></message>
-  <message><source>Start broker %1</source>
-    <translation>Broker %1 starten</translation></message>
+  <message><source>Samsa knows nothing about %1 of this period.</source>
+    <translation>Über %1 dieses Zeitraums weiß Samsa nichts.</translation></message>
+  <message><source>Samsa knows nothing about this period.</source>
+    <translation>Über diesen Zeitraum weiß Samsa nichts.</translation></message>
   <message><source>State</source>
     <translation>Zustand</translation></message>
-  <message><source>Task failed</source>
-    <translation>Task-Fehler</translation></message>
-  <message><source>The alert %1 is firing: %2.</source>
-    <translation>Der Alarm %1 ist ausgelöst: %2.</translation></message>
-  <message><source>The backup in %1 has damaged files.</source>
-    <translation>Die Sicherung in %1 hat beschädigte Dateien.</translation></message>
-  <message><source>The backup in %1 is missing.</source>
-    <translation>Die Sicherung in %1 fehlt.</translation></message>
-  <message><source>The backups in %1 places have failed or are incomplete.</source>
-    <translation>Die Sicherungen an %1 Speicherorten sind fehlgeschlagen oder unvollständig.</translation></message>
   <message><source>The broker is up, and every replica is in sync.</source>
     <translation>Der Broker ist in Betrieb, und jedes Replikat ist synchron.</translation></message>
-  <message><source>The cluster has no quorum and cannot elect leaders, because %1.</source>
-    <translation>Der Cluster hat kein Quorum und kann keine Leader wählen. Grund: %1.</translation></message>
-  <message numerus="yes"><source>The cluster has no quorum, and cannot elect leaders until you start %n more broker(s).</source>
-    <translation><numerusform>Der Cluster hat kein Quorum und kann keine Leader wählen, bis Sie %n weiteren Broker starten.</numerusform><numerusform>Der Cluster hat kein Quorum und kann keine Leader wählen, bis Sie %n weitere Broker starten.</numerusform></translation></message>
-  <message><source>The cluster is being rewound.</source>
-    <translation>Der Cluster wird zurückgespult.</translation></message>
-  <message><source>The cluster is not responding, so what you see may be out of date.</source>
-    <translation>Der Cluster antwortet nicht, daher kann die Anzeige veraltet sein.</translation></message>
-  <message><source>The cluster is paused while Samsa takes a snapshot.</source>
-    <translation>Der Cluster ist angehalten, während Samsa einen Snapshot erstellt.</translation></message>
-  <message><source>The connector %1 has failed.</source>
-    <translation>Der Connector %1 ist fehlgeschlagen.</translation></message>
-  <message><source>The connector %1 is running only %2 of its %3 tasks.</source>
-    <translation>Beim Connector %1 laufen nur %2 von %3 Tasks.</translation></message>
-  <message><source>The first is unmuted at %1.</source>
-    <translation>Das erste erscheint um %1 wieder.</translation></message>
-  <message><source>The last backup to %1 failed.</source>
-    <translation>Die letzte Sicherung nach %1 ist fehlgeschlagen.</translation></message>
-  <message><source>The last backup to %1 has gaps.</source>
-    <translation>Die letzte Sicherung nach %1 hat Lücken.</translation></message>
+  <message><source>The change was made %1, while Samsa was not watching.</source>
+    <translation>Die Änderung wurde %1 vorgenommen, während Samsa nicht beobachtete.</translation></message>
   <message><source>The log is empty.</source>
     <translation>Das Log ist leer.</translation></message>
   <message><source>The quorum is not checked because %1.</source>
     <translation>Das Quorum wird nicht geprüft. Grund: %1.</translation></message>
-  <message><source>The schema registry is down and will restart automatically. Its log is in %1.</source>
-    <translation>Die Schema Registry ist ausgefallen und startet automatisch neu. Ihr Log liegt in %1.</translation></message>
   <message><source>The topics that this login can see have no traffic at the moment.</source>
     <translation>Die Topics, die diese Anmeldung sehen kann, haben im Moment keinen Traffic.</translation></message>
-  <message><source>They are muted until %1.</source>
-    <translation>Sie sind bis %1 stummgeschaltet.</translation></message>
   <message><source>This login cannot see the whole lag.</source>
     <translation>Diese Anmeldung sieht nicht den ganzen Lag.</translation></message>
   <message><source>To</source>
@@ -13367,26 +13179,8 @@
     <translation>Der Traffic ist unbekannt, solange Leader von Partitionen nicht antworten.</translation></message>
   <message><source>Traffic is unknown while there is no connection.</source>
     <translation>Ohne Verbindung ist der Traffic unbekannt.</translation></message>
-  <message><source>Under min ISR</source>
-    <translation>Unter Min-ISR</translation></message>
-  <message><source>Under-replicated</source>
-    <translation>Unterrepliziert</translation></message>
-  <message><source>alerts</source>
-    <translation>Alarme</translation></message>
-  <message><source>backup overdue</source>
-    <translation>Sicherung fällig</translation></message>
-  <message><source>backups</source>
-    <translation>Sicherungen</translation></message>
-  <message><source>brokers</source>
-    <translation>Broker</translation></message>
-  <message><source>connectors</source>
-    <translation>Connectors</translation></message>
-  <message><source>consumer groups</source>
-    <translation>Consumer-Gruppen</translation></message>
   <message><source>crashed</source>
     <translation>abgestürzt</translation></message>
-  <message><source>dead letters</source>
-    <translation>Dead Letters</translation></message>
   <message><source>down</source>
     <translation>ausgefallen</translation></message>
   <message><source>down for %1</source>
@@ -13397,14 +13191,8 @@
     <translation>hart beendet</translation></message>
   <message numerus="yes"><source>leads %n partition(s)</source>
     <translation><numerusform>Leader von %n Partition</numerusform><numerusform>Leader von %n Partitionen</numerusform></translation></message>
-  <message><source>no answer</source>
-    <translation>keine Antwort</translation></message>
-  <message><source>no quorum</source>
-    <translation>kein Quorum</translation></message>
   <message><source>not responding</source>
     <translation>antwortet nicht</translation></message>
-  <message><source>partitions</source>
-    <translation>Partitionen</translation></message>
   <message><source>paused</source>
     <translation>angehalten</translation></message>
   <message><source>paused for %1</source>
@@ -13421,8 +13209,6 @@
     <translation>der Broker antwortet nicht</translation></message>
   <message><source>the cluster has no quorum</source>
     <translation>der Cluster hat kein Quorum</translation></message>
-  <message><source>topics that this login cannot see</source>
-    <translation>Topics, die diese Anmeldung nicht sehen kann</translation></message>
   <message><source>under 1 min</source>
     <translation>unter 1 Min.</translation></message>
   <message><source>unknown</source>
@@ -13438,6 +13224,13 @@
   <name>PageCommands</name>
   <message><source>Select a row, then right-click it and choose %1.</source>
     <translation>Wählen Sie eine Zeile aus, klicken Sie mit der rechten Maustaste darauf, und wählen Sie %1.</translation></message>
+</context>
+<context>
+  <name>PartitionNames</name>
+  <message><source>%1 (partitions %2)</source>
+    <translation>%1 (Partitionen %2)</translation></message>
+  <message><source>%1 and %2 more</source>
+    <translation>%1 und %2 weitere</translation></message>
 </context>
 <context>
   <name>PartitionSample</name>
@@ -13602,6 +13395,56 @@
 </context>
 <context>
   <name>Problem</name>
+  <message numerus="yes"><source>%1 backup(s)</source>
+    <translation><numerusform>%1 Sicherung</numerusform><numerusform>%1 Sicherungen</numerusform></translation></message>
+  <message><source>%1 behind</source>
+    <translation>%1 im Rückstand</translation></message>
+  <message><source>%1 brokers are down, among them broker %2.</source>
+    <translation>%1 Broker sind ausgefallen, darunter Broker %2.</translation></message>
+  <message><source>%1 brokers have nearly full disks, and broker %2 has the fullest.</source>
+    <translation>%1 Broker haben fast volle Datenträger, und Broker %2 hat den vollsten.</translation></message>
+  <message><source>%1 brokers report lost messages, among them broker %2.</source>
+    <translation>%1 Broker melden verlorene Nachrichten, darunter Broker %2.</translation></message>
+  <message><source>%1 busy topics have gone silent, and %2 is usually the busiest.</source>
+    <translation>%1 aktive Topics sind still geworden, und %2 ist gewöhnlich das aktivste.</translation></message>
+  <message><source>%1 certificates expire soon, among them %2.</source>
+    <translation>%1 Zertifikate laufen bald ab, darunter %2.</translation></message>
+  <message><source>%1 connectors have failed or have failed tasks, among them %2.</source>
+    <translation>%1 Connectors sind fehlgeschlagen oder haben fehlgeschlagene Tasks, darunter %2.</translation></message>
+  <message><source>%1 dead-letter topics hold messages, and %2 has the most.</source>
+    <translation>%1 Dead-Letter-Topics enthalten Nachrichten, und %2 hat die meisten.</translation></message>
+  <message><source>%1 down</source>
+    <translation>%1 ausgefallen</translation></message>
+  <message><source>%1 failed</source>
+    <translation>%1 fehlerhaft</translation></message>
+  <message><source>%1 groups are falling behind, and %2 is furthest behind.</source>
+    <translation>%1 Gruppen fallen zurück, und %2 ist am weitesten im Rückstand.</translation></message>
+  <message><source>%1 groups are stalled, and %2 is furthest behind.</source>
+    <translation>%1 Gruppen stocken, und %2 ist am weitesten im Rückstand.</translation></message>
+  <message><source>%1 groups have stopped reading, and %2 is furthest behind.</source>
+    <translation>%1 Gruppen lesen nicht mehr, und %2 ist am weitesten im Rückstand.</translation></message>
+  <message><source>%1 groups keep rebalancing, and %2 does so most often.</source>
+    <translation>%1 Gruppen sind immer wieder im Rebalancing, am häufigsten %2.</translation></message>
+  <message numerus="yes"><source>%1 holds %2 dead letter(s) that are still to be sent again.</source>
+    <translation><numerusform>%1 enthält %2 Dead Letter, der noch erneut zu senden ist.</numerusform><numerusform>%1 enthält %2 Dead Letters, die noch erneut zu senden sind.</numerusform></translation></message>
+  <message numerus="yes"><source>%1 message(s) of %2 failed in %3 and are still to be sent again.</source>
+    <translation><numerusform>%1 Nachricht aus %2 ist in %3 fehlgeschlagen und noch erneut zu senden.</numerusform><numerusform>%1 Nachrichten aus %2 sind in %3 fehlgeschlagen und noch erneut zu senden.</numerusform></translation></message>
+  <message><source>%1 nearly full</source>
+    <translation>%1 fast voll</translation></message>
+  <message><source>%1 over limit</source>
+    <translation>%1 über Grenzwert</translation></message>
+  <message numerus="yes"><source>%1 partition(s)</source>
+    <translation><numerusform>%1 Partition</numerusform><numerusform>%1 Partitionen</numerusform></translation></message>
+  <message><source>%1 rebalancing</source>
+    <translation>%1 Rebalancing</translation></message>
+  <message><source>%1 silent</source>
+    <translation>%1 still</translation></message>
+  <message><source>%1 stalled</source>
+    <translation>%1 stockend</translation></message>
+  <message><source>%1 stopped</source>
+    <translation>%1 gestoppt</translation></message>
+  <message><source>%1 with losses</source>
+    <translation>%1 mit Verlust</translation></message>
   <message numerus="yes"><source>%Ln dead letter(s) waited in %1.</source>
     <translation><numerusform>%Ln Dead Letter wartete in %1.</numerusform><numerusform>%Ln Dead Letters warteten in %1.</numerusform></translation></message>
   <message numerus="yes"><source>%Ln partition(s) were offline.</source>
@@ -13610,26 +13453,66 @@
     <translation><numerusform>%Ln Partition war unter Min-ISR.</numerusform><numerusform>%Ln Partitionen waren unter Min-ISR.</numerusform></translation></message>
   <message numerus="yes"><source>%Ln partition(s) were under-replicated.</source>
     <translation><numerusform>%Ln Partition war unterrepliziert.</numerusform><numerusform>%Ln Partitionen waren unterrepliziert.</numerusform></translation></message>
+  <message><source>A disk of broker %1 is nearly full.</source>
+    <translation>Ein Datenträger von Broker %1 ist fast voll.</translation></message>
+  <message><source>A disk of broker %1 was nearly full.</source>
+    <translation>Ein Datenträger von Broker %1 war fast voll.</translation></message>
   <message><source>Backup</source>
     <translation>Sicherung</translation></message>
+  <message><source>Backup too old</source>
+    <translation>Sicherung zu alt</translation></message>
+  <message><source>Broker %1 is %2% full, with %3 free in %4.</source>
+    <translation>Broker %1 ist zu %2 % voll; in %4 sind %3 frei.</translation></message>
+  <message><source>Broker %1 is down, but every partition has a leader.</source>
+    <translation>Broker %1 ist ausgefallen, aber jede Partition hat einen Leader.</translation></message>
   <message><source>Broker %1 is down.</source>
     <translation>Broker %1 ist ausgefallen.</translation></message>
+  <message><source>Broker %1 is not responding.</source>
+    <translation>Broker %1 antwortet nicht.</translation></message>
+  <message><source>Broker %1 is paused.</source>
+    <translation>Broker %1 ist angehalten.</translation></message>
+  <message><source>Broker %1 is starting.</source>
+    <translation>Broker %1 startet.</translation></message>
+  <message><source>Broker %1 reported lost messages.</source>
+    <translation>Broker %1 meldete verlorene Nachrichten.</translation></message>
+  <message><source>Broker %1 reports lost messages.</source>
+    <translation>Broker %1 meldet verlorene Nachrichten.</translation></message>
+  <message><source>Broker %1 reports lost messages: %2</source>
+    <translation>Broker %1 meldet verlorene Nachrichten: %2</translation></message>
   <message><source>Broker %1 was down.</source>
     <translation>Broker %1 war ausgefallen.</translation></message>
   <message><source>Broker down</source>
     <translation>Broker ausgefallen</translation></message>
+  <message><source>Brokers down</source>
+    <translation>Broker ausgefallen</translation></message>
+  <message><source>Certificate</source>
+    <translation>Zertifikat</translation></message>
+  <message><source>Certificate expiring</source>
+    <translation>Zertifikat läuft ab</translation></message>
+  <message><source>Cluster unreachable</source>
+    <translation>Cluster nicht erreichbar</translation></message>
   <message><source>Connector %1 failed.</source>
     <translation>Connector %1 war fehlgeschlagen.</translation></message>
   <message><source>Connector %1 has failed.</source>
     <translation>Connector %1 ist fehlgeschlagen.</translation></message>
+  <message><source>Connector %1 is running only %2 of its %3 tasks.</source>
+    <translation>Connector %1 führt nur %2 seiner %3 Tasks aus.</translation></message>
   <message><source>Connector failed</source>
     <translation>Connector-Fehler</translation></message>
+  <message><source>Consumer lag</source>
+    <translation>Consumer-Lag</translation></message>
+  <message><source>Controller quorum lost</source>
+    <translation>Controller-Quorum verloren</translation></message>
   <message><source>Dead letters</source>
     <translation>Dead Letters</translation></message>
   <message><source>Dead letters are waiting in %1.</source>
     <translation>In %1 warten Dead Letters.</translation></message>
+  <message><source>Disk nearly full</source>
+    <translation>Datenträger fast voll</translation></message>
   <message><source>Expired unread</source>
     <translation>Ungelesen verfallen</translation></message>
+  <message><source>Failed connector tasks</source>
+    <translation>Fehlgeschlagene Connector-Tasks</translation></message>
   <message><source>Falling behind</source>
     <translation>Fällt zurück</translation></message>
   <message><source>Group %1 fell behind.</source>
@@ -13638,6 +13521,10 @@
     <translation>Gruppe %1 ist in Rückstand geraten.</translation></message>
   <message><source>Group %1 has stopped reading.</source>
     <translation>Gruppe %1 liest nicht mehr.</translation></message>
+  <message><source>Group %1 is %2 behind.</source>
+    <translation>Gruppe %1 ist %2 im Rückstand.</translation></message>
+  <message numerus="yes"><source>Group %1 is %2 message(s) behind.</source>
+    <translation><numerusform>Gruppe %1 ist %2 Nachricht im Rückstand.</numerusform><numerusform>Gruppe %1 ist %2 Nachrichten im Rückstand.</numerusform></translation></message>
   <message><source>Group %1 is stalled.</source>
     <translation>Gruppe %1 stockt.</translation></message>
   <message><source>Group %1 keeps rebalancing.</source>
@@ -13648,40 +13535,144 @@
     <translation>Gruppe %1 las nicht.</translation></message>
   <message><source>Group %1 was stalled.</source>
     <translation>Gruppe %1 stockte.</translation></message>
+  <message><source>Groups falling behind</source>
+    <translation>Zurückfallende Gruppen</translation></message>
+  <message><source>Groups that keep rebalancing</source>
+    <translation>Gruppen mit ständigem Rebalancing</translation></message>
+  <message><source>Lag over limit</source>
+    <translation>Lag über Grenzwert</translation></message>
+  <message><source>Messages expired before %1 groups read them, and %2 lost the most.</source>
+    <translation>Nachrichten sind verfallen, bevor %1 Gruppen sie gelesen haben, und %2 hat die meisten verloren.</translation></message>
+  <message><source>Messages expired unread</source>
+    <translation>Ungelesen verfallene Nachrichten</translation></message>
+  <message><source>Messages lost</source>
+    <translation>Nachrichtenverlust</translation></message>
+  <message><source>Messages lost by a broker</source>
+    <translation>Nachrichtenverlust eines Brokers</translation></message>
+  <message><source>No backup to %1 has been completed.</source>
+    <translation>Es wurde noch keine Sicherung nach %1 abgeschlossen.</translation></message>
   <message><source>No quorum</source>
     <translation>Kein Quorum</translation></message>
   <message><source>No response</source>
     <translation>Keine Antwort</translation></message>
+  <message numerus="yes"><source>Nobody can read or write %1 partition(s) of %2, because no leader answers.</source>
+    <translation><numerusform>Niemand kann %1 Partition von %2 lesen oder schreiben, weil kein Leader antwortet.</numerusform><numerusform>Niemand kann %1 Partitionen von %2 lesen oder schreiben, weil kein Leader antwortet.</numerusform></translation></message>
   <message><source>Offline</source>
     <translation>Offline</translation></message>
+  <message><source>Offline partitions</source>
+    <translation>Offline-Partitionen</translation></message>
+  <message><source>Open dead letters</source>
+    <translation>Dead Letters öffnen</translation></message>
   <message><source>Partitions are offline.</source>
     <translation>Partitionen sind offline.</translation></message>
   <message><source>Partitions are under min ISR.</source>
     <translation>Partitionen sind unter Min-ISR.</translation></message>
   <message><source>Partitions are under-replicated.</source>
     <translation>Partitionen sind unterrepliziert.</translation></message>
+  <message><source>Partitions under min ISR</source>
+    <translation>Partitionen unter Min-ISR</translation></message>
+  <message numerus="yes"><source>Producers with acks=all cannot write to %1 partition(s) of %2, because too few replicas are in sync.</source>
+    <translation><numerusform>Producer mit acks=all können in %1 Partition von %2 nicht schreiben, weil zu wenige Replikate synchron sind.</numerusform><numerusform>Producer mit acks=all können in %1 Partitionen von %2 nicht schreiben, weil zu wenige Replikate synchron sind.</numerusform></translation></message>
   <message><source>Rebalancing</source>
     <translation>Rebalancing</translation></message>
+  <message><source>Registry down</source>
+    <translation>Registry ausgefallen</translation></message>
+  <message numerus="yes"><source>Replicas are out of sync in %1 partition(s) of %2.</source>
+    <translation><numerusform>In %1 Partition von %2 sind Replikate nicht synchron.</numerusform><numerusform>In %1 Partitionen von %2 sind Replikate nicht synchron.</numerusform></translation></message>
+  <message><source>Resume broker %1</source>
+    <translation>Broker %1 fortsetzen</translation></message>
   <message numerus="yes"><source>Samsa saw %Ln message(s) expire before group %1 read them.</source>
     <translation><numerusform>Samsa hat %Ln Nachricht verfallen sehen, bevor Gruppe %1 sie gelesen hat.</numerusform><numerusform>Samsa hat %Ln Nachrichten verfallen sehen, bevor Gruppe %1 sie gelesen hat.</numerusform></translation></message>
+  <message><source>Schema registry down</source>
+    <translation>Schema Registry ausgefallen</translation></message>
+  <message><source>See activity</source>
+    <translation>Aktivität ansehen</translation></message>
+  <message><source>See the error</source>
+    <translation>Fehler ansehen</translation></message>
+  <message><source>See why</source>
+    <translation>Grund ansehen</translation></message>
+  <message><source>Show backups</source>
+    <translation>Sicherungen anzeigen</translation></message>
+  <message><source>Show brokers</source>
+    <translation>Broker anzeigen</translation></message>
+  <message><source>Show connectors</source>
+    <translation>Connectors anzeigen</translation></message>
+  <message><source>Show schemas</source>
+    <translation>Schemas anzeigen</translation></message>
+  <message><source>Show the log</source>
+    <translation>Log anzeigen</translation></message>
+  <message><source>Show topics</source>
+    <translation>Topics anzeigen</translation></message>
   <message><source>Silent</source>
     <translation>Still</translation></message>
+  <message><source>Silent topics</source>
+    <translation>Stille Topics</translation></message>
   <message><source>Stalled</source>
     <translation>Stockt</translation></message>
+  <message><source>Stalled groups</source>
+    <translation>Stockende Gruppen</translation></message>
+  <message><source>Start broker %1</source>
+    <translation>Broker %1 starten</translation></message>
   <message><source>Stopped</source>
     <translation>Gestoppt</translation></message>
+  <message><source>Stopped groups</source>
+    <translation>Gestoppte Gruppen</translation></message>
+  <message><source>The backup in %1 has damaged files.</source>
+    <translation>Die Sicherung in %1 hat beschädigte Dateien.</translation></message>
+  <message><source>The backup in %1 is missing.</source>
+    <translation>Die Sicherung in %1 fehlt.</translation></message>
   <message><source>The backup in %1 needed attention.</source>
     <translation>Bei der Sicherung in %1 bestand Handlungsbedarf.</translation></message>
   <message><source>The backup in %1 needs attention.</source>
     <translation>Bei der Sicherung in %1 besteht Handlungsbedarf.</translation></message>
+  <message><source>The backups in %1 places need attention, among them %2.</source>
+    <translation>Bei den Sicherungen an %1 Speicherorten besteht Handlungsbedarf, darunter %2.</translation></message>
+  <message><source>The certificate %1 expired.</source>
+    <translation>Das Zertifikat %1 ist abgelaufen.</translation></message>
+  <message><source>The certificate %1 expires soon.</source>
+    <translation>Das Zertifikat %1 läuft bald ab.</translation></message>
+  <message><source>The certificate %1 of broker %2 expired on %3.</source>
+    <translation>Das Zertifikat %1 von Broker %2 ist am %3 abgelaufen.</translation></message>
+  <message><source>The certificate %1 of broker %2 expires on %3.</source>
+    <translation>Das Zertifikat %1 von Broker %2 läuft am %3 ab.</translation></message>
+  <message><source>The certificate %1 was about to expire.</source>
+    <translation>Das Zertifikat %1 stand kurz vor dem Ablauf.</translation></message>
+  <message><source>The client certificate expired on %1.</source>
+    <translation>Das Client-Zertifikat ist am %1 abgelaufen.</translation></message>
+  <message><source>The client certificate expires on %1.</source>
+    <translation>Das Client-Zertifikat läuft am %1 ab.</translation></message>
   <message><source>The cluster did not respond.</source>
     <translation>Der Cluster antwortete nicht.</translation></message>
   <message><source>The cluster does not respond.</source>
     <translation>Der Cluster antwortet nicht.</translation></message>
+  <message><source>The cluster does not respond: %1.</source>
+    <translation>Der Cluster antwortet nicht: %1.</translation></message>
+  <message><source>The cluster has no quorum and cannot elect leaders, because %1.</source>
+    <translation>Der Cluster hat kein Quorum und kann keine Leader wählen. Grund: %1.</translation></message>
+  <message numerus="yes"><source>The cluster has no quorum, and cannot elect leaders until you start %n more broker(s).</source>
+    <translation><numerusform>Der Cluster hat kein Quorum und kann keine Leader wählen, bis Sie %n weiteren Broker starten.</numerusform><numerusform>Der Cluster hat kein Quorum und kann keine Leader wählen, bis Sie %n weitere Broker starten.</numerusform></translation></message>
   <message><source>The controllers had no quorum.</source>
     <translation>Die Controller hatten kein Quorum.</translation></message>
   <message><source>The controllers have no quorum.</source>
     <translation>Die Controller haben kein Quorum.</translation></message>
+  <message><source>The lag of %1 groups is over its limit, and %2 is furthest behind.</source>
+    <translation>Der Lag von %1 Gruppen liegt über dem Grenzwert, und %2 ist am weitesten im Rückstand.</translation></message>
+  <message><source>The lag of group %1 is over its limit.</source>
+    <translation>Der Lag der Gruppe %1 liegt über dem Grenzwert.</translation></message>
+  <message><source>The lag of group %1 was over its limit.</source>
+    <translation>Der Lag der Gruppe %1 lag über dem Grenzwert.</translation></message>
+  <message><source>The last backup to %1 failed.</source>
+    <translation>Die letzte Sicherung nach %1 ist fehlgeschlagen.</translation></message>
+  <message><source>The last backup to %1 has gaps.</source>
+    <translation>Die letzte Sicherung nach %1 hat Lücken.</translation></message>
+  <message><source>The last backup to %1 is %2 h old.</source>
+    <translation>Die letzte Sicherung nach %1 ist %2 Std. alt.</translation></message>
+  <message><source>The schema registry is down and will restart automatically. Its log is in %1.</source>
+    <translation>Die Schema Registry ist ausgefallen und startet automatisch neu. Ihr Log liegt in %1.</translation></message>
+  <message><source>The schema registry is down.</source>
+    <translation>Die Schema Registry ist ausgefallen.</translation></message>
+  <message><source>The schema registry was down.</source>
+    <translation>Die Schema Registry war ausgefallen.</translation></message>
   <message><source>Topic %1 has gone silent.</source>
     <translation>Topic %1 ist still geworden.</translation></message>
   <message><source>Topic %1 was silent.</source>
@@ -13690,6 +13681,32 @@
     <translation>Unter Min-ISR</translation></message>
   <message><source>Under-replicated</source>
     <translation>Unterrepliziert</translation></message>
+  <message><source>Under-replicated partitions</source>
+    <translation>Unterreplizierte Partitionen</translation></message>
+  <message><source>backups</source>
+    <translation>Sicherungen</translation></message>
+  <message><source>brokers</source>
+    <translation>Broker</translation></message>
+  <message><source>certificates</source>
+    <translation>Zertifikate</translation></message>
+  <message><source>connectors</source>
+    <translation>Connectors</translation></message>
+  <message><source>consumer groups</source>
+    <translation>Consumer-Gruppen</translation></message>
+  <message><source>dead letters</source>
+    <translation>Dead Letters</translation></message>
+  <message><source>disks</source>
+    <translation>Datenträger</translation></message>
+  <message><source>down</source>
+    <translation>ausgefallen</translation></message>
+  <message><source>no quorum</source>
+    <translation>kein Quorum</translation></message>
+  <message><source>partitions</source>
+    <translation>Partitionen</translation></message>
+  <message><source>the schema registry</source>
+    <translation>die Schema Registry</translation></message>
+  <message><source>topics</source>
+    <translation>Topics</translation></message>
 </context>
 <context>
   <name>ProblemEvents</name>
@@ -13729,6 +13746,11 @@
     <translation>Topic nicht mehr still</translation></message>
   <message><source>topic went silent</source>
     <translation>Topic still geworden</translation></message>
+</context>
+<context>
+  <name>ProblemLog</name>
+  <message><source>Samsa has not checked this yet</source>
+    <translation>Samsa hat das noch nicht geprüft</translation></message>
 </context>
 <context>
   <name>ProblemPills</name>
@@ -18870,8 +18892,6 @@
     <translation>%1 ist das Topic mit der ID %2.</translation></message>
   <message><source>%1 was deleted and created again</source>
     <translation>%1 wurde gelöscht und neu erstellt</translation></message>
-  <message numerus="yes"><source>%Ln problem(s) are muted: %1.</source>
-    <translation><numerusform>%Ln Problem ist stummgeschaltet: %1.</numerusform><numerusform>%Ln Probleme sind stummgeschaltet: %1.</numerusform></translation></message>
   <message><source>'samsa --help' lists the commands, and 'samsa help manual' the pages</source>
     <translation>„samsa --help“ listet die Befehle auf, „samsa help manual“ die Seiten</translation></message>
   <message><source>'samsa --help' lists the commands. %1</source>
@@ -19046,8 +19066,6 @@
     <translation>Nachrichten</translation></message>
   <message><source>Moves leadership to other brokers, then restarts the broker.</source>
     <translation>Übergibt die Leader-Rolle an andere Broker und startet den Broker dann neu.</translation></message>
-  <message><source>Muted</source>
-    <translation>Stumm</translation></message>
   <message><source>Name</source>
     <translation>Name</translation></message>
   <message><source>New readers</source>
@@ -19140,6 +19158,8 @@
     <translation>Einstellungen, die das Plugin nicht deklariert</translation></message>
   <message><source>Share</source>
     <translation>Anteil</translation></message>
+  <message><source>Show groups</source>
+    <translation>Gruppen anzeigen</translation></message>
   <message><source>Similar setting</source>
     <translation>Ähnliche Einstellung</translation></message>
   <message><source>Size</source>
@@ -20282,12 +20302,141 @@
     <translation>Gruppe entfernt</translation></message>
   <message><source>group visible again</source>
     <translation>Gruppe wieder sichtbar</translation></message>
-  <message><source>topic deleted</source>
-    <translation>Topic gelöscht</translation></message>
   <message><source>topic no longer visible</source>
     <translation>Topic nicht mehr sichtbar</translation></message>
   <message><source>topic visible again</source>
     <translation>Topic wieder sichtbar</translation></message>
+</context>
+<context>
+  <name>Watch</name>
+  <message><source>%1 It looks fine now, and Samsa is checking that it stays that way.</source>
+    <translation>%1 Jetzt sieht es gut aus, und Samsa prüft, ob das so bleibt.</translation></message>
+  <message><source>%1 It usually gets about %2.</source>
+    <translation>%1 Gewöhnlich erhält es etwa %2.</translation></message>
+  <message><source>%1 Samsa last saw this at %2.</source>
+    <translation>%1 Samsa hat das zuletzt um %2 gesehen.</translation></message>
+  <message numerus="yes"><source>%1 There are %Ln more problem(s).</source>
+    <translation><numerusform>%1 Es gibt %Ln weiteres Problem.</numerusform><numerusform>%1 Es gibt %Ln weitere Probleme.</numerusform></translation></message>
+  <message><source>%1 and %2 more</source>
+    <translation>%1 und %2 weitere</translation></message>
+  <message><source>%1 cannot keep up with %2.</source>
+    <translation>%1 kann mit %2 nicht Schritt halten.</translation></message>
+  <message><source>%1 cannot keep up with a surge in %2.</source>
+    <translation>%1 kann mit einem Anstieg in %2 nicht Schritt halten.</translation></message>
+  <message><source>%1 has no consumer that reads %2.</source>
+    <translation>%1 hat keinen Consumer, der %2 liest.</translation></message>
+  <message><source>%1 is blocked by an open transaction in %2.</source>
+    <translation>%1 wird von einer offenen Transaktion in %2 blockiert.</translation></message>
+  <message><source>%1 is catching up.</source>
+    <translation>%1 holt auf.</translation></message>
+  <message><source>%1 is falling behind in %2 because of a hot partition.</source>
+    <translation>%1 fällt in %2 wegen einer heißen Partition zurück.</translation></message>
+  <message><source>%1 is falling behind in %2, where a member is slower than the others.</source>
+    <translation>%1 fällt in %2 zurück, wo ein Mitglied langsamer ist als die anderen.</translation></message>
+  <message><source>%1 is stuck in %2.</source>
+    <translation>%1 hängt in %2 fest.</translation></message>
+  <message><source>%1 is stuck in a rebalance.</source>
+    <translation>%1 hängt in einem Rebalancing fest.</translation></message>
+  <message><source>%1 is waiting for a broker.</source>
+    <translation>%1 wartet auf einen Broker.</translation></message>
+  <message><source>%1 keeps crashing at a message in %2.</source>
+    <translation>%1 stürzt immer wieder bei einer Nachricht in %2 ab.</translation></message>
+  <message><source>%1 keeps rebalancing.</source>
+    <translation>%1 ist immer wieder im Rebalancing.</translation></message>
+  <message><source>%1 may be throttled by a quota.</source>
+    <translation>%1 wird möglicherweise von einer Quota gedrosselt.</translation></message>
+  <message numerus="yes"><source>%Ln alert(s)</source>
+    <translation><numerusform>%Ln Alarm</numerusform><numerusform>%Ln Alarme</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln consumer group(s)</source>
+    <translation><numerusform>%Ln Consumer-Gruppe</numerusform><numerusform>%Ln Consumer-Gruppen</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln problem(s) are muted: %1.</source>
+    <translation><numerusform>%Ln Problem ist stummgeschaltet: %1.</numerusform><numerusform>%Ln Probleme sind stummgeschaltet: %1.</numerusform></translation></message>
+  <message><source>Each is muted until it changes.</source>
+    <translation>Jedes ist stummgeschaltet, bis es sich ändert.</translation></message>
+  <message><source>It is muted until %1.</source>
+    <translation>Es ist bis %1 stummgeschaltet.</translation></message>
+  <message><source>It is muted until it changes.</source>
+    <translation>Es ist stummgeschaltet, bis es sich ändert.</translation></message>
+  <message><source>Kafka Connect could not be read (%1)</source>
+    <translation>Kafka Connect konnte nicht gelesen werden (%1)</translation></message>
+  <message><source>Kafka Connect has not answered yet</source>
+    <translation>Kafka Connect hat noch nicht geantwortet</translation></message>
+  <message><source>Muted</source>
+    <translation>Stumm</translation></message>
+  <message><source>No problem was found, but Samsa cannot check %1.</source>
+    <translation>Es wurde kein Problem gefunden, aber Samsa kann Folgendes nicht prüfen: %1.</translation></message>
+  <message><source>Nothing needs attention.</source>
+    <translation>Kein Handlungsbedarf.</translation></message>
+  <message><source>Only muted problems are open.</source>
+    <translation>Nur stumme Probleme sind offen.</translation></message>
+  <message><source>Recovering</source>
+    <translation>Erholt sich</translation></message>
+  <message><source>Samsa has not read its notes on backups yet</source>
+    <translation>Samsa hat seine Notizen zu Sicherungen noch nicht gelesen</translation></message>
+  <message><source>Samsa has not seen enough commits</source>
+    <translation>Samsa hat noch nicht genug Commits gesehen</translation></message>
+  <message><source>Samsa has not watched the topics for long enough</source>
+    <translation>Samsa hat die Topics noch nicht lange genug beobachtet</translation></message>
+  <message><source>Samsa is not connected to the cluster</source>
+    <translation>Samsa ist nicht mit dem Cluster verbunden</translation></message>
+  <message><source>Samsa is still checking.</source>
+    <translation>Samsa prüft noch.</translation></message>
+  <message><source>The cluster is being rewound.</source>
+    <translation>Der Cluster wird zurückgespult.</translation></message>
+  <message><source>The cluster is not connected.</source>
+    <translation>Der Cluster ist nicht verbunden.</translation></message>
+  <message><source>The cluster is paused while Samsa takes a snapshot.</source>
+    <translation>Der Cluster ist angehalten, während Samsa einen Snapshot erstellt.</translation></message>
+  <message><source>The cluster is stopped.</source>
+    <translation>Der Cluster ist gestoppt.</translation></message>
+  <message><source>The first is unmuted at %1.</source>
+    <translation>Das erste erscheint um %1 wieder.</translation></message>
+  <message><source>They are muted until %1.</source>
+    <translation>Sie sind bis %1 stummgeschaltet.</translation></message>
+  <message><source>an offset of %1 lies beyond the end of its partition</source>
+    <translation>ein Offset von %1 liegt hinter dem Ende seiner Partition</translation></message>
+  <message><source>broker %1 cannot be checked (%2)</source>
+    <translation>Broker %1 kann nicht geprüft werden (%2)</translation></message>
+  <message><source>broker %1 does not report its disk space</source>
+    <translation>Broker %1 meldet seinen Speicherplatz nicht</translation></message>
+  <message><source>broker %1 refused the request (%2)</source>
+    <translation>Broker %1 hat die Anfrage abgelehnt (%2)</translation></message>
+  <message><source>group %1 cannot be read (%2)</source>
+    <translation>Gruppe %1 kann nicht gelesen werden (%2)</translation></message>
+  <message><source>it is down</source>
+    <translation>er ist ausgefallen</translation></message>
+  <message><source>log directory %2 of broker %1 is offline</source>
+    <translation>das Log-Verzeichnis %2 von Broker %1 ist offline</translation></message>
+  <message><source>messages were deleted that the group has not committed</source>
+    <translation>es wurden Nachrichten gelöscht, die die Gruppe nicht committet hat</translation></message>
+  <message><source>no backup of this cluster was made on this computer</source>
+    <translation>auf diesem Computer wurde keine Sicherung dieses Clusters erstellt</translation></message>
+  <message><source>no group matches %1</source>
+    <translation>keine Gruppe passt zu %1</translation></message>
+  <message><source>no topic matches %1</source>
+    <translation>kein Topic passt zu %1</translation></message>
+  <message><source>the cluster does not list %1</source>
+    <translation>der Cluster führt %1 nicht auf</translation></message>
+  <message><source>the cluster does not respond</source>
+    <translation>der Cluster antwortet nicht</translation></message>
+  <message><source>the cluster has not answered yet</source>
+    <translation>der Cluster hat noch nicht geantwortet</translation></message>
+  <message><source>the lag of %1 is not known yet</source>
+    <translation>der Lag von %1 ist noch nicht bekannt</translation></message>
+  <message><source>the messages of %1 cannot be counted</source>
+    <translation>die Nachrichten von %1 können nicht gezählt werden</translation></message>
+  <message><source>the whole cluster</source>
+    <translation>den gesamten Cluster</translation></message>
+  <message><source>this connection does not use TLS</source>
+    <translation>diese Verbindung verwendet kein TLS</translation></message>
+  <message><source>this connection has no Connect cluster</source>
+    <translation>diese Verbindung hat keinen Connect-Cluster</translation></message>
+  <message><source>this login may not see every topic</source>
+    <translation>diese Anmeldung sieht möglicherweise nicht jedes Topic</translation></message>
+  <message><source>this login needs the Describe permission on the cluster</source>
+    <translation>diese Anmeldung braucht die Berechtigung Describe für den Cluster</translation></message>
+  <message><source>topic %1 cannot be read</source>
+    <translation>Topic %1 kann nicht gelesen werden</translation></message>
 </context>
 <context>
   <name>Wording</name>
@@ -20422,6 +20571,17 @@
     <translation>die Demo-Last wurde beendet: %1</translation></message>
 </context>
 <context>
+  <name>app::desktop::Closing</name>
+  <message><source>%1 cannot be kept running: %2</source>
+    <translation>%1 kann nicht weiterlaufen: %2</translation></message>
+  <message><source>Ask before stopping a cluster</source>
+    <translation>Vor dem Stoppen eines Clusters fragen</translation></message>
+  <message><source>Samsa already asks</source>
+    <translation>Samsa fragt bereits</translation></message>
+  <message><source>When the window closes while programs are using a local cluster</source>
+    <translation>Wenn das Fenster geschlossen wird, während Programme einen lokalen Cluster nutzen</translation></message>
+</context>
+<context>
   <name>app::desktop::ConnectionActions</name>
   <message><source>%2 is unlocked until %1.</source>
     <translation>%2 ist bis %1 entsperrt.</translation></message>
@@ -20547,8 +20707,6 @@
 </context>
 <context>
   <name>app::desktop::LocalClusterActions</name>
-  <message><source>%1 cannot be kept running: %2</source>
-    <translation>%1 kann nicht weiterlaufen: %2</translation></message>
   <message><source>%1 is running</source>
     <translation>%1 läuft</translation></message>
   <message><source>%1 is stopped; its data is kept</source>
@@ -20571,8 +20729,6 @@
     <translation>Fügt eine Adresse für Anmeldungen hinzu, an der ACLs gelten. Die übliche Adresse erfordert weiterhin keine Anmeldung</translation></message>
   <message><source>Also deletes all its data</source>
     <translation>Löscht auch alle seine Daten</translation></message>
-  <message><source>Ask before stopping a cluster</source>
-    <translation>Vor dem Stoppen eines Clusters fragen</translation></message>
   <message><source>BOOTSTRAP_SERVERS and others, one per line, as samsa cluster env prints them</source>
     <translation>BOOTSTRAP_SERVERS und weitere, eine pro Zeile, wie samsa cluster env sie ausgibt</translation></message>
   <message><source>Broker settings, and where it listens for containers and other machines</source>
@@ -20637,8 +20793,6 @@
     <translation>Alle Broker von %1 neu gestartet</translation></message>
   <message><source>Restarts one broker at a time, so the cluster stays available</source>
     <translation>Startet einen Broker nach dem anderen neu, sodass der Cluster verfügbar bleibt</translation></message>
-  <message><source>Samsa already asks</source>
-    <translation>Samsa fragt bereits</translation></message>
   <message><source>Shut down its brokers cleanly; its data is kept</source>
     <translation>Seine Broker sauber herunterfahren; die Daten bleiben erhalten</translation></message>
   <message><source>Start a schema registry</source>
@@ -20669,8 +20823,6 @@
     <translation>Auf die Level dieser Version anheben; metadata.version lässt sich nicht wieder senken</translation></message>
   <message><source>Users and passwords…</source>
     <translation>Benutzer und Passwörter…</translation></message>
-  <message><source>When the window closes while programs are using a local cluster</source>
-    <translation>Wenn das Fenster geschlossen wird, während Programme einen lokalen Cluster nutzen</translation></message>
   <message><source>Who can log in to this secure cluster</source>
     <translation>Wer sich an diesem gesicherten Cluster anmelden kann</translation></message>
   <message><source>client.properties</source>
@@ -22105,11 +22257,6 @@
     <translation>keine ACLs</translation></message>
 </context>
 <context>
-  <name>models::alerts::History</name>
-  <message><source>Samsa closed before it was sent</source>
-    <translation>Samsa wurde vor dem Senden beendet</translation></message>
-</context>
-<context>
   <name>models::alerts::SavedWebhook</name>
   <message><source>Could not read the URL: %1.</source>
     <translation>Die URL konnte nicht gelesen werden: %1.</translation></message>
@@ -22119,11 +22266,6 @@
     <translation>Die URL ist nicht gespeichert. Es wird nichts gesendet, bis Sie sie erneut eingeben.</translation></message>
   <message><source>The last delivery failed: %1.</source>
     <translation>Die letzte Zustellung ist fehlgeschlagen: %1.</translation></message>
-</context>
-<context>
-  <name>models::alerts::T</name>
-  <message><source>it is down</source>
-    <translation>er ist ausgefallen</translation></message>
 </context>
 <context>
   <name>models::alerts::WebhookSender</name>
@@ -22295,8 +22437,6 @@
     <translation>Partition</translation></message>
   <message><source>State</source>
     <translation>Zustand</translation></message>
-  <message><source>Topic</source>
-    <translation>Topic</translation></message>
   <message><source>nobody</source>
     <translation>niemand</translation></message>
   <message><source>not a member</source>
@@ -22332,12 +22472,14 @@
     <translation>Protokoll</translation></message>
   <message><source>State</source>
     <translation>Zustand</translation></message>
+  <message><source>Status</source>
+    <translation>Status</translation></message>
+  <message><source>The state that Kafka reports</source>
+    <translation>Der Zustand, den Kafka meldet</translation></message>
   <message><source>Trend</source>
     <translation>Trend</translation></message>
   <message><source>Unread messages</source>
     <translation>Ungelesene Nachrichten</translation></message>
-  <message><source>Verdict</source>
-    <translation>Befund</translation></message>
 </context>
 <context>
   <name>models::lab::LabState</name>
@@ -22552,6 +22694,8 @@
     <translation>sein Prozess ist eingefroren, seine Verbindungen bleiben offen</translation></message>
   <message><source>read the masking rules</source>
     <translation>Maskierungsregeln lesen</translation></message>
+  <message><source>samsa watch posts the alerts of %1. To mute a problem here, unlock the vault first.</source>
+    <translation>samsa watch sendet die Alarme von %1. Um hier ein Problem stummzuschalten, entsperren Sie zuerst den Tresor.</translation></message>
 </context>
 <context>
   <name>models::workbench::SessionLock</name>
@@ -22979,8 +23123,6 @@
   <name>ui::alerts::AlertsPage</name>
   <message><source>%1 firing</source>
     <translation>%1 aktiv</translation></message>
-  <message><source>%1 pending</source>
-    <translation>%1 ausstehend</translation></message>
   <message><source>%1 unknown</source>
     <translation>%1 unbekannt</translation></message>
   <message numerus="yes"><source>%n rule(s)</source>
@@ -23003,18 +23145,18 @@
     <translation>Regel bearbeiten…</translation></message>
   <message><source>Edit webhook…</source>
     <translation>Webhook bearbeiten…</translation></message>
-  <message><source>Get notified when a broker goes down, partitions lose replicas, a disk fills up, a certificate is about to expire or a group falls behind.</source>
-    <translation>Lassen Sie sich benachrichtigen, wenn ein Broker ausfällt, Partitionen Replikate verlieren, ein Datenträger vollläuft, ein Zertifikat bald abläuft oder eine Gruppe in Rückstand gerät.</translation></message>
+  <message><source>Get notified when a broker goes down, a disk fills up, a group stalls or dead letters arrive.</source>
+    <translation>Lassen Sie sich benachrichtigen, wenn ein Broker ausfällt, ein Datenträger vollläuft, eine Gruppe stockt oder Dead Letters eintreffen.</translation></message>
   <message><source>History</source>
     <translation>Verlauf</translation></message>
-  <message><source>No alert has fired yet.</source>
-    <translation>Bisher wurde kein Alarm ausgelöst.</translation></message>
+  <message><source>Mute problems ahead of time, for example for maintenance</source>
+    <translation>Probleme im Voraus stummschalten, etwa für eine Wartung</translation></message>
+  <message><source>Mute…</source>
+    <translation>Stumm…</translation></message>
   <message><source>No alert rules yet</source>
     <translation>Noch keine Alarmregeln</translation></message>
   <message><source>None. Alerts appear only on this desktop.</source>
     <translation>Keiner. Alarme erscheinen nur auf diesem Desktop.</translation></message>
-  <message><source>Pause notifications, for example during maintenance</source>
-    <translation>Benachrichtigungen aussetzen, zum Beispiel während einer Wartung</translation></message>
   <message><source>Post alerts to Slack, Microsoft Teams or a service of your own</source>
     <translation>Alarme an Slack, Microsoft Teams oder einen eigenen Dienst senden</translation></message>
   <message><source>Reading the alert rules</source>
@@ -23025,8 +23167,6 @@
     <translation>Wählen Sie zuerst eine Regel aus</translation></message>
   <message><source>Set up webhook…</source>
     <translation>Webhook einrichten…</translation></message>
-  <message><source>Silence…</source>
-    <translation>Stummschalten…</translation></message>
   <message><source>The webhook's URL is kept in the vault.</source>
     <translation>Die URL des Webhooks liegt im Tresor.</translation></message>
   <message><source>There are no rules</source>
@@ -23035,122 +23175,91 @@
     <translation>Alle wurden bereits hinzugefügt</translation></message>
   <message><source>Unlock the vault…</source>
     <translation>Tresor entsperren…</translation></message>
-  <message><source>Watch brokers, the quorum, partitions, disks and certificates</source>
-    <translation>Broker, Quorum, Partitionen, Datenträger und Zertifikate überwachen</translation></message>
+  <message><source>Watch the cluster, all of its groups and its dead letters</source>
+    <translation>Den Cluster, alle seine Gruppen und seine Dead Letters beobachten</translation></message>
   <message><source>Webhook</source>
     <translation>Webhook</translation></message>
-  <message><source>all OK</source>
-    <translation>alles OK</translation></message>
-  <message><source>checked while Samsa is open</source>
-    <translation>geprüft, solange Samsa geöffnet ist</translation></message>
 </context>
 <context>
   <name>ui::alerts::HistoryTable</name>
   <message><source>Alert</source>
     <translation>Alarm</translation></message>
-  <message><source>Delivery</source>
-    <translation>Zustellung</translation></message>
   <message><source>Detail</source>
     <translation>Detail</translation></message>
   <message><source>Status</source>
     <translation>Status</translation></message>
   <message><source>Time</source>
     <translation>Zeit</translation></message>
-  <message><source>desktop only</source>
-    <translation>nur Desktop</translation></message>
+  <message><source>Webhook</source>
+    <translation>Webhook</translation></message>
   <message><source>failed: %1</source>
     <translation>fehlgeschlagen: %1</translation></message>
+  <message><source>muted</source>
+    <translation>stumm</translation></message>
   <message><source>retrying: %1</source>
     <translation>neuer Versuch: %1</translation></message>
   <message><source>sent</source>
     <translation>gesendet</translation></message>
-  <message><source>silenced</source>
-    <translation>stummgeschaltet</translation></message>
   <message><source>waiting</source>
     <translation>wartet</translation></message>
+</context>
+<context>
+  <name>ui::alerts::MuteDialog</name>
+  <message numerus="yes"><source>%n selected rule(s)</source>
+    <translation><numerusform>%n ausgewählte Regel</numerusform><numerusform>%n ausgewählte Regeln</numerusform></translation></message>
+  <message><source>Cancel</source>
+    <translation>Abbrechen</translation></message>
+  <message><source>Enter a duration such as 2 h.</source>
+    <translation>Geben Sie eine Dauer wie 2 h ein.</translation></message>
+  <message><source>For</source>
+    <translation>Dauer</translation></message>
+  <message><source>Mute</source>
+    <translation>Stummschalten</translation></message>
+  <message><source>Mute alerts</source>
+    <translation>Alarme stummschalten</translation></message>
+  <message><source>Rules</source>
+    <translation>Regeln</translation></message>
+  <message><source>Their problems are muted, also those that have yet to begin. You are notified of each one that is still there afterwards.</source>
+    <translation>Die Probleme dieser Regeln werden stummgeschaltet, auch solche, die erst noch beginnen. Sie werden über jedes benachrichtigt, das danach noch besteht.</translation></message>
+  <message><source>Unmute</source>
+    <translation>Wieder melden</translation></message>
+  <message><source>all rules of this cluster</source>
+    <translation>alle Regeln dieses Clusters</translation></message>
 </context>
 <context>
   <name>ui::alerts::RuleEditor</name>
   <message><source>Add alert rule</source>
     <translation>Alarmregel hinzufügen</translation></message>
-  <message><source>Alert</source>
-    <translation>Alarm</translation></message>
-  <message><source>Applies to</source>
-    <translation>Gilt für</translation></message>
   <message><source>Cancel</source>
     <translation>Abbrechen</translation></message>
-  <message><source>Each group has its own alert, and new groups are included. Groups that match now: %1 of %2.</source>
-    <translation>Jede Gruppe hat ihren eigenen Alarm, auch neue Gruppen. Derzeit passende Gruppen: %1 von %2.</translation></message>
-  <message><source>Each topic has its own alert, and new topics are included. Topics that match now: %1 of %2.</source>
-    <translation>Jedes Topic hat seinen eigenen Alarm, auch neue Topics. Derzeit passende Topics: %1 von %2.</translation></message>
   <message><source>Edit alert rule</source>
     <translation>Alarmregel bearbeiten</translation></message>
-  <message><source>Enter a pattern. * matches any text.</source>
-    <translation>Geben Sie ein Muster ein. * steht für beliebigen Text.</translation></message>
-  <message><source>Fires when a broker's certificate, or your client certificate, has fewer than this many days left.</source>
-    <translation>Wird ausgelöst, wenn das Zertifikat eines Brokers oder Ihr Client-Zertifikat weniger als so viele Tage gültig ist.</translation></message>
-  <message><source>Fires when a group has more than this many unread messages. With a duration such as 5 min, it fires when the first unread message is older than that.</source>
-    <translation>Wird ausgelöst, wenn eine Gruppe mehr als so viele ungelesene Nachrichten hat. Bei einer Dauer wie 5 Min. wird er ausgelöst, wenn die erste ungelesene Nachricht älter ist.</translation></message>
-  <message><source>Fires when a group has unread messages in a partition that no member reads.</source>
-    <translation>Wird ausgelöst, wenn eine Gruppe ungelesene Nachrichten in einer Partition hat, die kein Mitglied liest.</translation></message>
-  <message><source>Fires when a group's consumers run or keep restarting, but get no further in a partition with unread messages.</source>
-    <translation>Wird ausgelöst, wenn die Consumer einer Gruppe laufen oder immer wieder neu starten, aber in einer Partition mit ungelesenen Nachrichten nicht weiterkommen.</translation></message>
-  <message><source>Fires when a place that this computer backs up to has had no backup for this many hours.</source>
-    <translation>Wird ausgelöst, wenn ein Speicherort, an den dieser Computer sichert, so viele Stunden lang keine Sicherung erhalten hat.</translation></message>
-  <message><source>Fires when a topic that was steadily busy gets no messages for much longer than usual.</source>
-    <translation>Wird ausgelöst, wenn ein sonst stetig aktives Topic viel länger als üblich keine Nachrichten erhält.</translation></message>
-  <message><source>Fires when more than this many brokers are down or do not answer.</source>
-    <translation>Wird ausgelöst, wenn mehr als so viele Broker ausgefallen sind oder nicht antworten.</translation></message>
-  <message><source>Fires when more than this many partitions have a replica that is not in sync. Replicas that a reassignment is adding do not count.</source>
-    <translation>Wird ausgelöst, wenn mehr als so viele Partitionen ein Replikat haben, das nicht synchron ist. Replikate, die eine Neuzuweisung gerade hinzufügt, zählen nicht.</translation></message>
-  <message><source>Fires when more than this many partitions have fewer in-sync replicas than min.insync.replicas. They refuse writes with acks=all.</source>
-    <translation>Wird ausgelöst, wenn mehr als so viele Partitionen weniger synchrone Replikate haben als min.insync.replicas. Sie lehnen Schreibvorgänge mit acks=all ab.</translation></message>
-  <message><source>Fires when more than this many partitions have no leader.</source>
-    <translation>Wird ausgelöst, wenn mehr als so viele Partitionen keinen Leader haben.</translation></message>
-  <message><source>Fires when more than this many tasks have failed in the connection's Connect clusters.</source>
-    <translation>Wird ausgelöst, wenn in den Connect-Clustern der Verbindung mehr als so viele Tasks fehlgeschlagen sind.</translation></message>
-  <message><source>Fires when no broker responds, or when the login fails.</source>
-    <translation>Wird ausgelöst, wenn kein Broker antwortet oder die Anmeldung fehlschlägt.</translation></message>
-  <message><source>Fires when retention deletes messages that a group has not read.</source>
-    <translation>Wird ausgelöst, wenn die Retention Nachrichten löscht, die eine Gruppe nicht gelesen hat.</translation></message>
-  <message><source>Fires when the controllers have no leader, so that the cluster cannot recover from a failure or accept changes.</source>
-    <translation>Wird ausgelöst, wenn die Controller keinen Leader haben, sodass der Cluster sich weder von einem Ausfall erholen noch Änderungen annehmen kann.</translation></message>
-  <message><source>Fires when the disk of any log directory is fuller than this percentage.</source>
-    <translation>Wird ausgelöst, wenn der Datenträger eines Log-Verzeichnisses zu mehr als diesem Prozentsatz belegt ist.</translation></message>
+  <message><source>Enter a name, in which * matches any text.</source>
+    <translation>Geben Sie einen Namen ein; * steht darin für beliebigen Text.</translation></message>
   <message><source>For at least</source>
     <translation>Mindestens für</translation></message>
   <message><source>Group</source>
     <translation>Gruppe</translation></message>
+  <message><source>In a name, * matches any text. This matches %1 of %2 groups now.</source>
+    <translation>In einem Namen steht * für beliebigen Text. Das trifft derzeit auf %1 von %2 Gruppen zu.</translation></message>
+  <message><source>In a name, * matches any text. This matches %1 of %2 topics now.</source>
+    <translation>In einem Namen steht * für beliebigen Text. Das trifft derzeit auf %1 von %2 Topics zu.</translation></message>
   <message><source>Limit</source>
     <translation>Grenze</translation></message>
-  <message><source>Pattern</source>
-    <translation>Muster</translation></message>
+  <message><source>Problem</source>
+    <translation>Problem</translation></message>
   <message><source>Remove</source>
     <translation>Entfernen</translation></message>
   <message><source>Replace rule</source>
     <translation>Regel ersetzen</translation></message>
-  <message><source>Samsa has not seen any consumer group on this cluster.</source>
-    <translation>Samsa hat auf diesem Cluster noch keine Consumer-Gruppe gesehen.</translation></message>
-  <message><source>Samsa has not seen any topic on this cluster.</source>
-    <translation>Samsa hat auf diesem Cluster noch kein Topic gesehen.</translation></message>
-  <message><source>Samsa notifies you when the alert fires, and again when it resolves.</source>
-    <translation>Samsa benachrichtigt Sie, wenn der Alarm ausgelöst wird, und erneut, wenn er behoben ist.</translation></message>
+  <message><source>Samsa notifies you when the problem has lasted, and again when it ends.</source>
+    <translation>Samsa benachrichtigt Sie, wenn das Problem so lange andauert, und erneut, wenn es endet.</translation></message>
   <message><source>Save rule</source>
     <translation>Regel speichern</translation></message>
+  <message><source>The alert fires at %1.</source>
+    <translation>Schwelle des Alarms: %1.</translation></message>
   <message><source>Topic</source>
     <translation>Topic</translation></message>
-  <message><source>all groups</source>
-    <translation>alle Gruppen</translation></message>
-  <message><source>all topics</source>
-    <translation>alle Topics</translation></message>
-  <message><source>groups that match a pattern</source>
-    <translation>Gruppen nach Muster</translation></message>
-  <message><source>one group</source>
-    <translation>eine Gruppe</translation></message>
-  <message><source>one topic</source>
-    <translation>ein Topic</translation></message>
-  <message><source>topics that match a pattern</source>
-    <translation>Topics nach Muster</translation></message>
 </context>
 <context>
   <name>ui::alerts::RuleTable</name>
@@ -23158,35 +23267,12 @@
     <translation>Alarm</translation></message>
   <message><source>Condition</source>
     <translation>Bedingung</translation></message>
+  <message><source>It is muted until %1. %2</source>
+    <translation>Die Regel ist bis %1 stumm. %2</translation></message>
   <message><source>Now</source>
     <translation>Jetzt</translation></message>
-  <message><source>Silenced until %1 · %2</source>
-    <translation>Stumm bis %1 · %2</translation></message>
   <message><source>Status</source>
     <translation>Status</translation></message>
-</context>
-<context>
-  <name>ui::alerts::SilenceDialog</name>
-  <message numerus="yes"><source>%n selected rule(s)</source>
-    <translation><numerusform>%n ausgewählte Regel</numerusform><numerusform>%n ausgewählte Regeln</numerusform></translation></message>
-  <message><source>Cancel</source>
-    <translation>Abbrechen</translation></message>
-  <message><source>End silence</source>
-    <translation>Stummschaltung beenden</translation></message>
-  <message><source>Enter a duration such as 2 h.</source>
-    <translation>Geben Sie eine Dauer wie 2 h ein.</translation></message>
-  <message><source>For</source>
-    <translation>Dauer</translation></message>
-  <message><source>Rules</source>
-    <translation>Regeln</translation></message>
-  <message><source>Silence</source>
-    <translation>Stummschalten</translation></message>
-  <message><source>Silence alerts</source>
-    <translation>Alarme stummschalten</translation></message>
-  <message><source>Silenced alerts appear only in the history. You are notified of any that are still firing when the silence ends.</source>
-    <translation>Stummgeschaltete Alarme erscheinen nur im Verlauf. Über alle, die am Ende der Stummschaltung noch ausgelöst sind, werden Sie benachrichtigt.</translation></message>
-  <message><source>all rules of this cluster</source>
-    <translation>alle Regeln dieses Clusters</translation></message>
 </context>
 <context>
   <name>ui::alerts::WebhookDialog</name>
@@ -23883,6 +23969,8 @@
     <translation>Anzeigen</translation></message>
   <message><source>Show a range</source>
     <translation>Zeitraum anzeigen</translation></message>
+  <message><source>Since %1</source>
+    <translation>Seit %1</translation></message>
   <message><source>The start must be in the past, and before the end.</source>
     <translation>Der Beginn muss in der Vergangenheit und vor dem Ende liegen.</translation></message>
   <message><source>To</source>
@@ -23898,8 +23986,6 @@
     <translation>%1 jetzt %2, höchstens %3</translation></message>
   <message><source>%1 to %2</source>
     <translation>%1 bis %2</translation></message>
-  <message><source>%1 unknown</source>
-    <translation>%1 unbekannt</translation></message>
   <message><source>%1: no data for the last %2.</source>
     <translation>%1: keine Daten im letzten Zeitraum (%2).</translation></message>
   <message><source>Back to live</source>
@@ -23924,6 +24010,8 @@
     <translation>Lädt…</translation></message>
   <message><source>No data</source>
     <translation>Keine Daten</translation></message>
+  <message><source>No data for %1</source>
+    <translation>Keine Daten für %1</translation></message>
   <message><source>No data yet</source>
     <translation>Noch keine Daten</translation></message>
   <message><source>Not measured</source>
@@ -23954,6 +24042,12 @@
     <translation>Diagramm als Bild speichern</translation></message>
   <message><source>Show as table</source>
     <translation>Als Tabelle anzeigen</translation></message>
+  <message><source>The others are known only while Samsa watches.</source>
+    <translation>Die übrigen sind nur bekannt, während Samsa beobachtet.</translation></message>
+  <message><source>This is the last reconstructed value.</source>
+    <translation>Das ist der letzte rekonstruierte Wert.</translation></message>
+  <message><source>Time axis</source>
+    <translation>Zeitachse</translation></message>
   <message><source>Zoom in</source>
     <translation>Vergrößern</translation></message>
   <message><source>Zoom out</source>
@@ -23962,6 +24056,82 @@
     <translation>angehalten um %1; Pos1 führt zur Live-Ansicht</translation></message>
   <message><source>the last %1</source>
     <translation>letzte %1</translation></message>
+</context>
+<context>
+  <name>ui::clusters::ClusterRow</name>
+  <message><source>%1 (%2)</source>
+    <translation>%1 (%2)</translation></message>
+  <message><source>%1.</source>
+    <translation>%1.</translation></message>
+  <message><source>Fullest disk: %1.</source>
+    <translation>Vollster Datenträger: %1.</translation></message>
+  <message><source>Most behind: %1.</source>
+    <translation>Größter Rückstand: %1.</translation></message>
+  <message><source>Problems: %1.</source>
+    <translation>Probleme: %1.</translation></message>
+  <message><source>Traffic: %1.</source>
+    <translation>Traffic: %1.</translation></message>
+  <message><source>Unknown</source>
+    <translation>Unbekannt</translation></message>
+</context>
+<context>
+  <name>ui::clusters::ClustersCard</name>
+  <message><source>Cluster</source>
+    <translation>Cluster</translation></message>
+  <message><source>Clusters</source>
+    <translation>Cluster</translation></message>
+  <message><source>Fullest disk</source>
+    <translation>Vollster Datenträger</translation></message>
+  <message><source>Most behind</source>
+    <translation>Größter Rückstand</translation></message>
+  <message><source>Show all %1</source>
+    <translation>Alle %1 anzeigen</translation></message>
+  <message><source>Show fewer</source>
+    <translation>Weniger anzeigen</translation></message>
+  <message><source>State</source>
+    <translation>Zustand</translation></message>
+  <message><source>Traffic</source>
+    <translation>Traffic</translation></message>
+  <message><source>Traffic, last %1</source>
+    <translation>Traffic, letzte %1</translation></message>
+</context>
+<context>
+  <name>ui::clusters::ClustersPage</name>
+  <message><source>Add a connection or start a local cluster, and this page shows how each one is.</source>
+    <translation>Fügen Sie eine Verbindung hinzu oder starten Sie einen lokalen Cluster. Diese Seite zeigt dann den Zustand jedes Clusters.</translation></message>
+  <message><source>All clusters</source>
+    <translation>Alle Cluster</translation></message>
+  <message><source>Connect all</source>
+    <translation>Alle verbinden</translation></message>
+  <message><source>Connect to every saved cluster that is not connected</source>
+    <translation>Mit jedem gespeicherten Cluster verbinden, der nicht verbunden ist</translation></message>
+  <message><source>No cluster is left to connect</source>
+    <translation>Es gibt keinen Cluster mehr zu verbinden</translation></message>
+  <message><source>There are no clusters yet</source>
+    <translation>Es gibt noch keine Cluster</translation></message>
+</context>
+<context>
+  <name>ui::clusters::WatchingCard</name>
+  <message><source>%1 has alert rules.</source>
+    <translation>%1 hat Alarmregeln.</translation></message>
+  <message><source>%1 of %2 clusters have alert rules.</source>
+    <translation>%1 von %2 Clustern haben Alarmregeln.</translation></message>
+  <message><source>Alerts</source>
+    <translation>Alarme</translation></message>
+  <message><source>It watches only clusters with alert rules, and none has any.</source>
+    <translation>Samsa beobachtet nur Cluster mit Alarmregeln, und keiner hat welche.</translation></message>
+  <message><source>Keep watching when this window is closed</source>
+    <translation>Weiter beobachten, wenn dieses Fenster geschlossen ist</translation></message>
+  <message><source>No cluster has alert rules.</source>
+    <translation>Kein Cluster hat Alarmregeln.</translation></message>
+  <message><source>Samsa asks whether to keep watching when you close this window.</source>
+    <translation>Samsa fragt beim Schließen dieses Fensters, ob es weiter beobachten soll.</translation></message>
+  <message><source>Samsa keeps watching when this window is closed.</source>
+    <translation>Samsa beobachtet weiter, wenn dieses Fenster geschlossen ist.</translation></message>
+  <message><source>Samsa stops watching when this window is closed.</source>
+    <translation>Samsa beobachtet nicht mehr, wenn dieses Fenster geschlossen ist.</translation></message>
+  <message><source>no rules</source>
+    <translation>keine Regeln</translation></message>
 </context>
 <context>
   <name>ui::compose::ComposePage</name>
@@ -26159,8 +26329,6 @@
 </context>
 <context>
   <name>ui::groups::AlertDialog</name>
-  <message numerus="yes"><source>%1 message(s)</source>
-    <translation><numerusform>%1 Nachricht</numerusform><numerusform>%1 Nachrichten</numerusform></translation></message>
   <message><source>5 min, 30 s, 0</source>
     <translation>5 min, 30 s, 0</translation></message>
   <message><source>Based on</source>
@@ -26175,31 +26343,23 @@
     <translation>Lag-Alarm</translation></message>
   <message><source>More than</source>
     <translation>Mehr als</translation></message>
-  <message><source>Notifies you as soon as the lag is more than %1.</source>
-    <translation>Benachrichtigt Sie, sobald der Lag mehr als %1 beträgt.</translation></message>
-  <message><source>Notifies you when the lag has been more than %1 for %2.</source>
-    <translation>Benachrichtigt Sie, wenn der Lag %2 lang mehr als %1 beträgt.</translation></message>
   <message><source>Remove</source>
     <translation>Entfernen</translation></message>
-  <message><source>Samsa notifies you when %1 falls behind, and again when it has caught up. Samsa must be running and connected to the cluster.</source>
-    <translation>Samsa benachrichtigt Sie, wenn %1 in Rückstand gerät, und erneut, wenn die Gruppe aufgeholt hat. Samsa muss laufen und mit dem Cluster verbunden sein.</translation></message>
+  <message><source>Samsa notifies you when %1 falls behind, and again when it has caught up.</source>
+    <translation>Samsa benachrichtigt Sie, wenn %1 zurückfällt, und erneut, wenn die Gruppe aufgeholt hat.</translation></message>
   <message><source>Set alert</source>
     <translation>Alarm setzen</translation></message>
-  <message><source>The group has caught up when the lag stays at or below %1.</source>
-    <translation>Die Gruppe hat aufgeholt, wenn der Lag dauerhaft höchstens %1 beträgt.</translation></message>
+  <message><source>The alert fires at a lag of %1.</source>
+    <translation>Der Alarm wird bei einem Lag von %1 ausgelöst.</translation></message>
   <message><source>age of the oldest unread message</source>
     <translation>Alter der ältesten ungelesenen Nachricht</translation></message>
   <message><source>unread messages</source>
     <translation>ungelesene Nachrichten</translation></message>
 </context>
 <context>
-  <name>ui::groups::DiagnosisCard</name>
-  <message><source>Catches up</source>
-    <translation>Holt auf</translation></message>
+  <name>ui::groups::CauseCard</name>
   <message><source>Diagnosis</source>
     <translation>Diagnose</translation></message>
-  <message><source>Lag</source>
-    <translation>Lag</translation></message>
   <message><source>Next step</source>
     <translation>Nächster Schritt</translation></message>
   <message><source>Open the topic</source>
@@ -26216,18 +26376,10 @@
     <translation>Partitionen des Topics anzeigen</translation></message>
   <message><source>Show the transaction</source>
     <translation>Transaktion anzeigen</translation></message>
-  <message><source>Unread messages expire</source>
-    <translation>Ungelesene Nachrichten verfallen</translation></message>
-  <message><source>as of %1</source>
-    <translation>Stand %1</translation></message>
-  <message><source>falling by %1</source>
-    <translation>sinkt um %1</translation></message>
-  <message><source>growing by %1</source>
-    <translation>steigt um %1</translation></message>
-  <message><source>steady</source>
-    <translation>gleichbleibend</translation></message>
-  <message><source>unread messages</source>
-    <translation>ungelesene Nachrichten</translation></message>
+  <message><source>Undo the change…</source>
+    <translation>Änderung rückgängig machen…</translation></message>
+  <message><source>Why</source>
+    <translation>Grund</translation></message>
 </context>
 <context>
   <name>ui::groups::EventLanes</name>
@@ -26248,10 +26400,8 @@
   <name>ui::groups::EvidenceCard</name>
   <message><source>%1, %2</source>
     <translation>%1, %2</translation></message>
-  <message><source>%1, partition %2</source>
-    <translation>%1, Partition %2</translation></message>
-  <message><source>%1, partition %2, offset %3, %4</source>
-    <translation>%1, Partition %2, Offset %3, %4</translation></message>
+  <message><source>%1, %2, %3</source>
+    <translation>%1, %2, %3</translation></message>
   <message><source>(masked)</source>
     <translation>(maskiert)</translation></message>
   <message><source>Fields</source>
@@ -26266,12 +26416,12 @@
     <translation>Öffnen</translation></message>
   <message><source>Open it to see all fields.</source>
     <translation>Öffnen Sie sie, um alle Felder zu sehen.</translation></message>
-  <message><source>Reading messages</source>
-    <translation>Nachrichten werden gelesen</translation></message>
+  <message><source>Partition %1 could not be read</source>
+    <translation>Partition %1 konnte nicht gelesen werden</translation></message>
+  <message><source>Reading partition %1</source>
+    <translation>Partition %1 wird gelesen</translation></message>
   <message><source>Skip it…</source>
     <translation>Überspringen…</translation></message>
-  <message><source>The messages could not be read</source>
-    <translation>Die Nachrichten konnten nicht gelesen werden</translation></message>
   <message><source>This is the first message that is not committed. If the consumer commits in batches, the cause may be a later one.</source>
     <translation>Dies ist die erste nicht committete Nachricht. Committet der Consumer in Batches, kann auch eine spätere die Ursache sein.</translation></message>
   <message><source>Value</source>
@@ -26282,6 +26432,43 @@
     <translation>null</translation></message>
   <message><source>null (tombstone)</source>
     <translation>null (Tombstone)</translation></message>
+  <message><source>offset %1</source>
+    <translation>Offset %1</translation></message>
+</context>
+<context>
+  <name>ui::groups::GroupHeadlineCard</name>
+  <message><source>%1 %2, %3.</source><comment>Catches up, in about 5 min, at the current rates</comment>
+    <translation>%1 %2, %3.</translation></message>
+  <message><source>Behind</source>
+    <translation>Rückstand</translation></message>
+  <message><source>Catches up</source>
+    <translation>Holt auf</translation></message>
+  <message><source>Lag</source>
+    <translation>Lag</translation></message>
+  <message><source>Stuck since %1 on a message in %2 that cannot be decoded.</source>
+    <translation>Hängt seit %1 an einer Nachricht in %2 fest, die sich nicht dekodieren lässt.</translation></message>
+  <message><source>Stuck since %1 on a message in %2 that has a new field.</source>
+    <translation>Hängt seit %1 an einer Nachricht in %2 fest, die ein neues Feld hat.</translation></message>
+  <message><source>Stuck since %1 on a message in %2 that has another format.</source>
+    <translation>Hängt seit %1 an einer Nachricht in %2 fest, die ein anderes Format hat.</translation></message>
+  <message><source>Stuck since %1 on a message in %2 that has another schema.</source>
+    <translation>Hängt seit %1 an einer Nachricht in %2 fest, die ein anderes Schema hat.</translation></message>
+  <message><source>Stuck since %1 on a message in %2 that has no key.</source>
+    <translation>Hängt seit %1 an einer Nachricht in %2 fest, die keinen Key hat.</translation></message>
+  <message><source>Stuck since %1 on a message in %2 that is unusually large.</source>
+    <translation>Hängt seit %1 an einer Nachricht in %2 fest, die ungewöhnlich groß ist.</translation></message>
+  <message><source>Stuck since %1 on a message in %2 that lacks a field.</source>
+    <translation>Hängt seit %1 an einer Nachricht in %2 fest, der ein Feld fehlt.</translation></message>
+  <message><source>Stuck since %1 on a message in %2 with a field of another type.</source>
+    <translation>Hängt seit %1 an einer Nachricht in %2 fest, in der ein Feld einen anderen Typ hat.</translation></message>
+  <message><source>Stuck since %1 on a tombstone in %2.</source>
+    <translation>Hängt seit %1 an einem Tombstone in %2 fest.</translation></message>
+  <message><source>Summary</source>
+    <translation>Zusammenfassung</translation></message>
+  <message><source>Unread messages expire</source>
+    <translation>Ungelesene Nachrichten verfallen</translation></message>
+  <message><source>at least %1</source>
+    <translation>mindestens %1</translation></message>
 </context>
 <context>
   <name>ui::groups::GroupView</name>
@@ -26301,6 +26488,8 @@
     <translation>Sie wurde möglicherweise gelöscht oder hat noch keine Mitglieder.</translation></message>
   <message><source>It may still exist, because %1.</source>
     <translation>Möglicherweise existiert sie noch. Grund: %1.</translation></message>
+  <message><source>Its offsets may also have expired, or been deleted.</source>
+    <translation>Die Offsets der Gruppe könnten auch verfallen oder gelöscht worden sein.</translation></message>
   <message><source>Kafka cannot remove members of a %1 group</source>
     <translation>Kafka kann aus einer Gruppe vom Typ %1 keine Mitglieder entfernen</translation></message>
   <message><source>Lag by member</source>
@@ -26357,6 +26546,8 @@
     <translation>Die Gruppe %1 gibt es nicht</translation></message>
   <message><source>They appear with the group's first commit.</source>
     <translation>Sie erscheinen mit dem ersten Commit der Gruppe.</translation></message>
+  <message><source>This group has never committed.</source>
+    <translation>Diese Gruppe hat noch nie committet.</translation></message>
   <message><source>Try again</source>
     <translation>Erneut versuchen</translation></message>
 </context>
@@ -26402,10 +26593,6 @@
     <translation>Noch keine Consumer-Gruppen</translation></message>
   <message><source>No group matches the filter.</source>
     <translation>Keine Gruppe passt zum Filter.</translation></message>
-  <message><source>Notifies you as soon as the lag is more than %1.</source>
-    <translation>Benachrichtigt Sie, sobald der Lag mehr als %1 beträgt.</translation></message>
-  <message><source>Notifies you when the lag has been more than %1 for %2.</source>
-    <translation>Benachrichtigt Sie, wenn der Lag %2 lang mehr als %1 beträgt.</translation></message>
   <message numerus="yes"><source>Now %1 message(s) behind.</source>
     <translation><numerusform>Derzeit %1 Nachricht im Rückstand.</numerusform><numerusform>Derzeit %1 Nachrichten im Rückstand.</numerusform></translation></message>
   <message><source>Open a share or streams group first</source>
@@ -26430,6 +26617,8 @@
     <translation>Die ACLs für diese Gruppe anzeigen</translation></message>
   <message><source>Show the details of a share or streams group</source>
     <translation>Die Details einer Share- oder Streams-Gruppe anzeigen</translation></message>
+  <message><source>The alert fires at a lag of %1.</source>
+    <translation>Der Alarm wird bei einem Lag von %1 ausgelöst.</translation></message>
   <message><source>The cluster is not connected</source>
     <translation>Der Cluster ist nicht verbunden</translation></message>
   <message><source>There is nothing to undo</source>
@@ -26449,14 +26638,12 @@
 </context>
 <context>
   <name>ui::groups::HappenedList</name>
-  <message><source>Samsa found no changes or problems in this period.</source>
-    <translation>Samsa hat in diesem Zeitraum keine Änderungen und keine Probleme gefunden.</translation></message>
-  <message><source>Samsa has data for only a part of this period, and found no changes or problems in it.</source>
-    <translation>Samsa hat nur für einen Teil dieses Zeitraums Daten und darin keine Änderungen oder Probleme gefunden.</translation></message>
-  <message><source>Samsa has data for only a part of this period, so more may have happened.</source>
-    <translation>Samsa hat nur für einen Teil dieses Zeitraums Daten, daher kann mehr geschehen sein.</translation></message>
-  <message><source>Samsa is still loading earlier events.</source>
-    <translation>Samsa lädt noch frühere Ereignisse.</translation></message>
+  <message><source>Loading…</source>
+    <translation>Wird geladen…</translation></message>
+  <message><source>No earlier problems.</source>
+    <translation>Keine früheren Probleme.</translation></message>
+  <message><source>Samsa has data for only a part of this period.</source>
+    <translation>Samsa hat nur für einen Teil dieses Zeitraums Daten.</translation></message>
   <message><source>Show %1 more</source>
     <translation>%1 weitere anzeigen</translation></message>
   <message><source>Show fewer</source>
@@ -26609,24 +26796,18 @@
     <translation>Lag unbekannt</translation></message>
   <message><source>No data for this period.</source>
     <translation>Keine Daten für diesen Zeitraum.</translation></message>
-  <message><source>Reads unknown</source>
-    <translation>Leserate unbekannt</translation></message>
-  <message><source>This group has never committed, or its offsets are gone.</source>
-    <translation>Diese Gruppe hat nie committet, oder ihre Offsets sind nicht mehr vorhanden.</translation></message>
   <message><source>Timeline</source>
     <translation>Zeitleiste</translation></message>
-  <message><source>Writes unknown</source>
-    <translation>Schreibrate unbekannt</translation></message>
   <message><source>Written and read</source>
     <translation>Geschrieben, gelesen</translation></message>
   <message><source>lag</source>
     <translation>Lag</translation></message>
-  <message><source>lag in all topics</source>
-    <translation>Lag in allen Topics</translation></message>
   <message><source>messages</source>
     <translation>Nachrichten</translation></message>
-  <message><source>messages per second</source>
-    <translation>Nachrichten pro Sekunde</translation></message>
+  <message><source>per second</source>
+    <translation>pro Sekunde</translation></message>
+  <message><source>per second, in %1</source>
+    <translation>pro Sekunde, in %1</translation></message>
   <message><source>read</source>
     <translation>gelesen</translation></message>
   <message><source>written</source>
@@ -27786,12 +27967,22 @@
   <name>ui::localcluster::CloseDialog</name>
   <message numerus="yes"><source>%1 and %n more program(s)</source>
     <translation><numerusform>%1 und %n weiteres Programm</numerusform><numerusform>%1 und %n weitere Programme</numerusform></translation></message>
+  <message><source>Alerts stop when Samsa quits. It can keep watching without its window, and notify you on this desktop.</source>
+    <translation>Die Alarme enden, wenn Samsa beendet wird. Samsa kann ohne Fenster weiter beobachten und Sie auf diesem Desktop benachrichtigen.</translation></message>
   <message><source>Cancel</source>
     <translation>Abbrechen</translation></message>
+  <message><source>Close the window</source>
+    <translation>Fenster schließen</translation></message>
+  <message><source>Keep %1 running, and keep watching %2?</source>
+    <translation>%1 weiterlaufen lassen und %2 weiter beobachten?</translation></message>
   <message><source>Keep %1 running?</source>
     <translation>%1 weiterlaufen lassen?</translation></message>
   <message><source>Keep running</source>
     <translation>Weiterlaufen lassen</translation></message>
+  <message><source>Keep watching</source>
+    <translation>Weiter beobachten</translation></message>
+  <message><source>Keep watching %1?</source>
+    <translation>%1 weiter beobachten?</translation></message>
   <message><source>Remember my choice</source>
     <translation>Auswahl merken</translation></message>
   <message><source>Still connected: %1. Clients stop working without the cluster.</source>
@@ -27800,6 +27991,8 @@
     <translation>Cluster stoppen</translation></message>
   <message><source>Stop the clusters</source>
     <translation>Cluster stoppen</translation></message>
+  <message><source>Stop watching</source>
+    <translation>Nicht mehr beobachten</translation></message>
 </context>
 <context>
   <name>ui::localcluster::StartClusterDialog</name>
@@ -29087,28 +29280,34 @@
 </context>
 <context>
   <name>ui::overview::AttentionCard</name>
-  <message numerus="yes"><source>%Ln problem(s)</source>
-    <translation><numerusform>%Ln Problem</numerusform><numerusform>%Ln Probleme</numerusform></translation></message>
+  <message><source>%1: %2</source>
+    <translation>%1: %2</translation></message>
   <message><source>All known problems are muted</source>
     <translation>Alle bekannten Probleme sind stummgeschaltet</translation></message>
   <message><source>For a day</source>
     <translation>Für einen Tag</translation></message>
   <message><source>For an hour</source>
     <translation>Für eine Stunde</translation></message>
+  <message><source>It began at %1.</source>
+    <translation>Beginn: %1.</translation></message>
+  <message><source>It began before %1, when Samsa was not watching.</source>
+    <translation>Es begann vor %1, als Samsa nicht beobachtete.</translation></message>
   <message><source>Mute</source>
     <translation>Stumm</translation></message>
   <message><source>Needs attention</source>
     <translation>Handlungsbedarf</translation></message>
-  <message><source>Not checked: %1</source>
-    <translation>Nicht geprüft: %1</translation></message>
   <message><source>Not everything could be checked</source>
     <translation>Nicht alles konnte geprüft werden</translation></message>
   <message><source>Nothing needs attention</source>
     <translation>Kein Handlungsbedarf</translation></message>
+  <message><source>Samsa has not checked %1.</source>
+    <translation>Samsa hat Folgendes nicht geprüft: %1.</translation></message>
   <message><source>Show all %1</source>
     <translation>Alle %1 anzeigen</translation></message>
   <message><source>Show fewer</source>
     <translation>Weniger anzeigen</translation></message>
+  <message><source>Show more</source>
+    <translation>Mehr anzeigen</translation></message>
   <message><source>Still checking for problems…</source>
     <translation>Suche nach Problemen läuft noch…</translation></message>
   <message><source>Unmute</source>
@@ -29117,10 +29316,8 @@
     <translation>Jeweils bis es sich ändert</translation></message>
   <message><source>Until it changes</source>
     <translation>Bis es sich ändert</translation></message>
-  <message><source>since %1</source>
-    <translation>seit %1</translation></message>
-  <message><source>since at least %1</source>
-    <translation>mindestens seit %1</translation></message>
+  <message><source>the whole cluster</source>
+    <translation>den gesamten Cluster</translation></message>
 </context>
 <context>
   <name>ui::overview::BrokersCard</name>
@@ -29197,12 +29394,16 @@
 </context>
 <context>
   <name>ui::overview::ChartCard</name>
+  <message numerus="yes"><source>%Ln left out</source>
+    <translation><numerusform>%Ln ausgelassen</numerusform><numerusform>%Ln ausgelassen</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln more</source>
+    <translation><numerusform>%Ln weitere</numerusform><numerusform>%Ln weitere</numerusform></translation></message>
+  <message><source>Muted and abandoned groups would flatten the other lines, so the chart leaves out %1.</source>
+    <translation>Stumme und verlassene Gruppen würden die anderen Linien flach drücken, daher lässt das Diagramm %1 aus.</translation></message>
   <message numerus="yes"><source>Sum of %Ln other(s)</source>
     <translation><numerusform>Summe von %Ln weiteren</numerusform><numerusform>Summe von %Ln weiteren</numerusform></translation></message>
   <message><source>What the chart shows</source>
     <translation>Inhalt des Diagramms</translation></message>
-  <message numerus="yes"><source>Without %Ln muted or idle group(s)</source>
-    <translation><numerusform>Ohne %Ln stumme oder inaktive Gruppe</numerusform><numerusform>Ohne %Ln stumme oder inaktive Gruppen</numerusform></translation></message>
   <message numerus="yes"><source>Worst of %Ln other(s)</source>
     <translation><numerusform>Maximum von %Ln weiteren</numerusform><numerusform>Maximum von %Ln weiteren</numerusform></translation></message>
   <message><source>broker %1</source>
@@ -29278,20 +29479,16 @@
 </context>
 <context>
   <name>ui::overview::HappenedCard</name>
-  <message><source>%1 to before %2</source>
-    <translation>%1 bis vor %2</translation></message>
-  <message><source>Reconstructed from timestamps and commits</source>
-    <translation>Aus Zeitstempeln und Commits rekonstruiert</translation></message>
+  <message><source>No earlier problems.</source>
+    <translation>Keine früheren Probleme.</translation></message>
   <message><source>Show %1 more</source>
     <translation>%1 weitere anzeigen</translation></message>
   <message><source>Show fewer</source>
     <translation>Weniger anzeigen</translation></message>
+  <message><source>Undo…</source>
+    <translation>Rückgängig…</translation></message>
   <message><source>What happened</source>
     <translation>Was geschah</translation></message>
-  <message><source>before %1 to %2</source>
-    <translation>vor %1 bis %2</translation></message>
-  <message><source>before %1 to before %2</source>
-    <translation>vor %1 bis vor %2</translation></message>
 </context>
 <context>
   <name>ui::overview::LeadershipStrip</name>
@@ -29697,81 +29894,6 @@
     <translation>Ganzes Topic verwenden</translation></message>
 </context>
 <context>
-  <name>ui::sending::EditsPanel</name>
-  <message><source>%1 is new: these messages do not have it yet.</source>
-    <translation>%1 ist neu: Diese Nachrichten enthalten es noch nicht.</translation></message>
-  <message><source>%1: %2.</source>
-    <translation>%1: %2.</translation></message>
-  <message numerus="yes"><source>%n message(s) cannot be changed like this.</source>
-    <translation><numerusform>%n Nachricht lässt sich so nicht ändern.</numerusform><numerusform>%n Nachrichten lassen sich so nicht ändern.</numerusform></translation></message>
-  <message><source>12.5</source>
-    <translation>12.5</translation></message>
-  <message><source>About the preview</source>
-    <translation>Über die Vorschau</translation></message>
-  <message><source>Add a change</source>
-    <translation>Änderung hinzufügen</translation></message>
-  <message><source>After</source>
-    <translation>Nachher</translation></message>
-  <message><source>As in conditions: value.amount, value.lines[*].sku, key, headers.source, timestamp</source>
-    <translation>Wie in Bedingungen: value.amount, value.lines[*].sku, key, headers.source, timestamp</translation></message>
-  <message><source>Before</source>
-    <translation>Vorher</translation></message>
-  <message><source>Change a field, the key or a header of every message</source>
-    <translation>Ein Feld, den Key oder einen Header jeder Nachricht ändern</translation></message>
-  <message><source>Compute</source>
-    <translation>Berechnen</translation></message>
-  <message><source>Discard</source>
-    <translation>Verwerfen</translation></message>
-  <message><source>Enter a value for %1. For an empty string, enter "".</source>
-    <translation>Geben Sie einen Wert für %1 ein. Für einen leeren String geben Sie "" ein.</translation></message>
-  <message><source>Enter the path to change, for example value.amount.</source>
-    <translation>Geben Sie den zu ändernden Pfad ein, zum Beispiel value.amount.</translation></message>
-  <message><source>Field</source>
-    <translation>Feld</translation></message>
-  <message><source>Kind of change</source>
-    <translation>Art der Änderung</translation></message>
-  <message><source>Message</source>
-    <translation>Nachricht</translation></message>
-  <message><source>New value</source>
-    <translation>Neuer Wert</translation></message>
-  <message><source>None of them has %1.</source>
-    <translation>Keine davon enthält %1.</translation></message>
-  <message><source>Path</source>
-    <translation>Pfad</translation></message>
-  <message numerus="yes"><source>Preview of %n message(s).</source>
-    <translation><numerusform>Vorschau von %n Nachricht.</numerusform><numerusform>Vorschau von %n Nachrichten.</numerusform></translation></message>
-  <message><source>Preview of the changes</source>
-    <translation>Vorschau der Änderungen</translation></message>
-  <message numerus="yes"><source>Preview of the first %n message(s).</source>
-    <translation><numerusform>Vorschau der ersten Nachricht.</numerusform><numerusform>Vorschau der ersten %n Nachrichten.</numerusform></translation></message>
-  <message><source>Reading the first messages…</source>
-    <translation>Die ersten Nachrichten werden gelesen…</translation></message>
-  <message><source>Remove</source>
-    <translation>Entfernen</translation></message>
-  <message><source>Replace</source>
-    <translation>Ersetzen</translation></message>
-  <message><source>Replacement</source>
-    <translation>Ersatz</translation></message>
-  <message><source>SQL, such as amount * 100</source>
-    <translation>SQL, etwa amount * 100</translation></message>
-  <message><source>Set</source>
-    <translation>Setzen</translation></message>
-  <message><source>The first messages are shown here as they will be sent.</source>
-    <translation>Hier erscheinen die ersten Nachrichten so, wie sie gesendet werden.</translation></message>
-  <message><source>There are no messages.</source>
-    <translation>Es gibt keine Nachrichten.</translation></message>
-  <message><source>new text</source>
-    <translation>neuer Text</translation></message>
-  <message><source>no change</source>
-    <translation>keine Änderung</translation></message>
-  <message><source>old text</source>
-    <translation>alter Text</translation></message>
-  <message><source>removed</source>
-    <translation>entfernt</translation></message>
-  <message><source>value.amount</source>
-    <translation>value.amount</translation></message>
-</context>
-<context>
   <name>ui::replay::FilePreview</name>
   <message><source>, %1 without a key</source>
     <translation>, %1 ohne Key</translation></message>
@@ -29934,38 +30056,6 @@
     <translation>Partition %1, Offset %2</translation></message>
 </context>
 <context>
-  <name>ui::sending::PartitionerField</name>
-  <message><source>/s</source>
-    <translation>/s</translation></message>
-  <message><source>Detect from keys</source>
-    <translation>Anhand der Keys erkennen</translation></message>
-  <message><source>Detected %1</source>
-    <translation>Erkannt: %1</translation></message>
-  <message><source>It is detected for each topic separately.</source>
-    <translation>Er wird für jedes Topic einzeln erkannt.</translation></message>
-  <message><source>Keep partitions</source>
-    <translation>Partitionen behalten</translation></message>
-  <message><source>Messages per second</source>
-    <translation>Nachrichten pro Sekunde</translation></message>
-  <message><source>No rate limit</source>
-    <translation>Kein Limit</translation></message>
-  <message><source>Partitioner</source>
-    <translation>Partitioner</translation></message>
-  <message><source>The maximum number of messages to send per second. You can change it while they are being sent.</source>
-    <translation>Die Höchstzahl der Nachrichten pro Sekunde. Sie können sie während des Sendens ändern.</translation></message>
-</context>
-<context>
-  <name>ui::sending::PlanCard</name>
-  <message><source>Plan</source>
-    <translation>Plan</translation></message>
-  <message><source>Result</source>
-    <translation>Ergebnis</translation></message>
-  <message><source>updates as groups read</source>
-    <translation>aktualisiert sich, während Gruppen lesen</translation></message>
-  <message><source>updates as you type</source>
-    <translation>folgt Ihrer Eingabe</translation></message>
-</context>
-<context>
   <name>ui::replay::ReplayPage</name>
   <message><source>%1 is not connected.</source>
     <translation>%1 ist nicht verbunden.</translation></message>
@@ -30110,21 +30200,6 @@
     <translation>Referenz</translation></message>
   <message><source>unknown</source>
     <translation>unbekannt</translation></message>
-</context>
-<context>
-  <name>ui::sending::TargetTopicField</name>
-  <message><source>Create topic</source>
-    <translation>Topic erstellen</translation></message>
-  <message><source>New topic</source>
-    <translation>Neues Topic</translation></message>
-  <message><source>The topic does not exist. Create it before the messages are sent.</source>
-    <translation>Das Topic existiert nicht. Vor dem Senden der Nachrichten erstellen.</translation></message>
-  <message><source>To topic</source>
-    <translation>Ziel-Topic</translation></message>
-  <message><source>Topic</source>
-    <translation>Topic</translation></message>
-  <message><source>Topics with the same names</source>
-    <translation>Gleichnamige Topics</translation></message>
 </context>
 <context>
   <name>ui::schemas::CellTable</name>
@@ -30578,6 +30653,128 @@
     <translation>keine</translation></message>
 </context>
 <context>
+  <name>ui::sending::EditsPanel</name>
+  <message><source>%1 is new: these messages do not have it yet.</source>
+    <translation>%1 ist neu: Diese Nachrichten enthalten es noch nicht.</translation></message>
+  <message><source>%1: %2.</source>
+    <translation>%1: %2.</translation></message>
+  <message numerus="yes"><source>%n message(s) cannot be changed like this.</source>
+    <translation><numerusform>%n Nachricht lässt sich so nicht ändern.</numerusform><numerusform>%n Nachrichten lassen sich so nicht ändern.</numerusform></translation></message>
+  <message><source>12.5</source>
+    <translation>12.5</translation></message>
+  <message><source>About the preview</source>
+    <translation>Über die Vorschau</translation></message>
+  <message><source>Add a change</source>
+    <translation>Änderung hinzufügen</translation></message>
+  <message><source>After</source>
+    <translation>Nachher</translation></message>
+  <message><source>As in conditions: value.amount, value.lines[*].sku, key, headers.source, timestamp</source>
+    <translation>Wie in Bedingungen: value.amount, value.lines[*].sku, key, headers.source, timestamp</translation></message>
+  <message><source>Before</source>
+    <translation>Vorher</translation></message>
+  <message><source>Change a field, the key or a header of every message</source>
+    <translation>Ein Feld, den Key oder einen Header jeder Nachricht ändern</translation></message>
+  <message><source>Compute</source>
+    <translation>Berechnen</translation></message>
+  <message><source>Discard</source>
+    <translation>Verwerfen</translation></message>
+  <message><source>Enter a value for %1. For an empty string, enter "".</source>
+    <translation>Geben Sie einen Wert für %1 ein. Für einen leeren String geben Sie "" ein.</translation></message>
+  <message><source>Enter the path to change, for example value.amount.</source>
+    <translation>Geben Sie den zu ändernden Pfad ein, zum Beispiel value.amount.</translation></message>
+  <message><source>Field</source>
+    <translation>Feld</translation></message>
+  <message><source>Kind of change</source>
+    <translation>Art der Änderung</translation></message>
+  <message><source>Message</source>
+    <translation>Nachricht</translation></message>
+  <message><source>New value</source>
+    <translation>Neuer Wert</translation></message>
+  <message><source>None of them has %1.</source>
+    <translation>Keine davon enthält %1.</translation></message>
+  <message><source>Path</source>
+    <translation>Pfad</translation></message>
+  <message numerus="yes"><source>Preview of %n message(s).</source>
+    <translation><numerusform>Vorschau von %n Nachricht.</numerusform><numerusform>Vorschau von %n Nachrichten.</numerusform></translation></message>
+  <message><source>Preview of the changes</source>
+    <translation>Vorschau der Änderungen</translation></message>
+  <message numerus="yes"><source>Preview of the first %n message(s).</source>
+    <translation><numerusform>Vorschau der ersten Nachricht.</numerusform><numerusform>Vorschau der ersten %n Nachrichten.</numerusform></translation></message>
+  <message><source>Reading the first messages…</source>
+    <translation>Die ersten Nachrichten werden gelesen…</translation></message>
+  <message><source>Remove</source>
+    <translation>Entfernen</translation></message>
+  <message><source>Replace</source>
+    <translation>Ersetzen</translation></message>
+  <message><source>Replacement</source>
+    <translation>Ersatz</translation></message>
+  <message><source>SQL, such as amount * 100</source>
+    <translation>SQL, etwa amount * 100</translation></message>
+  <message><source>Set</source>
+    <translation>Setzen</translation></message>
+  <message><source>The first messages are shown here as they will be sent.</source>
+    <translation>Hier erscheinen die ersten Nachrichten so, wie sie gesendet werden.</translation></message>
+  <message><source>There are no messages.</source>
+    <translation>Es gibt keine Nachrichten.</translation></message>
+  <message><source>new text</source>
+    <translation>neuer Text</translation></message>
+  <message><source>no change</source>
+    <translation>keine Änderung</translation></message>
+  <message><source>old text</source>
+    <translation>alter Text</translation></message>
+  <message><source>removed</source>
+    <translation>entfernt</translation></message>
+  <message><source>value.amount</source>
+    <translation>value.amount</translation></message>
+</context>
+<context>
+  <name>ui::sending::PartitionerField</name>
+  <message><source>/s</source>
+    <translation>/s</translation></message>
+  <message><source>Detect from keys</source>
+    <translation>Anhand der Keys erkennen</translation></message>
+  <message><source>Detected %1</source>
+    <translation>Erkannt: %1</translation></message>
+  <message><source>It is detected for each topic separately.</source>
+    <translation>Er wird für jedes Topic einzeln erkannt.</translation></message>
+  <message><source>Keep partitions</source>
+    <translation>Partitionen behalten</translation></message>
+  <message><source>Messages per second</source>
+    <translation>Nachrichten pro Sekunde</translation></message>
+  <message><source>No rate limit</source>
+    <translation>Kein Limit</translation></message>
+  <message><source>Partitioner</source>
+    <translation>Partitioner</translation></message>
+  <message><source>The maximum number of messages to send per second. You can change it while they are being sent.</source>
+    <translation>Die Höchstzahl der Nachrichten pro Sekunde. Sie können sie während des Sendens ändern.</translation></message>
+</context>
+<context>
+  <name>ui::sending::PlanCard</name>
+  <message><source>Plan</source>
+    <translation>Plan</translation></message>
+  <message><source>Result</source>
+    <translation>Ergebnis</translation></message>
+  <message><source>updates as groups read</source>
+    <translation>aktualisiert sich, während Gruppen lesen</translation></message>
+  <message><source>updates as you type</source>
+    <translation>folgt Ihrer Eingabe</translation></message>
+</context>
+<context>
+  <name>ui::sending::TargetTopicField</name>
+  <message><source>Create topic</source>
+    <translation>Topic erstellen</translation></message>
+  <message><source>New topic</source>
+    <translation>Neues Topic</translation></message>
+  <message><source>The topic does not exist. Create it before the messages are sent.</source>
+    <translation>Das Topic existiert nicht. Vor dem Senden der Nachrichten erstellen.</translation></message>
+  <message><source>To topic</source>
+    <translation>Ziel-Topic</translation></message>
+  <message><source>Topic</source>
+    <translation>Topic</translation></message>
+  <message><source>Topics with the same names</source>
+    <translation>Gleichnamige Topics</translation></message>
+</context>
+<context>
   <name>ui::settings::SettingsPage</name>
   <message numerus="yes"><source>%n read-only</source>
     <translation><numerusform>%n schreibgeschützt</numerusform><numerusform>%n schreibgeschützt</numerusform></translation></message>
@@ -30852,8 +31049,6 @@
   <name>ui::shell::MainWindow</name>
   <message><source>%1 - Samsa</source>
     <translation>%1 - Samsa</translation></message>
-  <message><source>%1 · production</source>
-    <translation>%1 · Produktion</translation></message>
   <message><source>&amp;Cluster</source>
     <translation>&amp;Cluster</translation></message>
   <message><source>&amp;File</source>
@@ -30872,6 +31067,8 @@
     <translation>Über Samsa</translation></message>
   <message><source>Add a connection</source>
     <translation>Verbindung hinzufügen</translation></message>
+  <message><source>All clusters</source>
+    <translation>Alle Cluster</translation></message>
   <message><source>All commands</source>
     <translation>Alle Befehle</translation></message>
   <message><source>Back</source>
@@ -31078,18 +31275,28 @@
   <name>ui::shell::Sidebar</name>
   <message><source>%1 (pinned)</source>
     <translation>%1 (angeheftet)</translation></message>
+  <message><source>%1 of %2 connected</source>
+    <translation>%1 von %2 verbunden</translation></message>
+  <message><source>%1 · production</source>
+    <translation>%1 · Produktion</translation></message>
   <message><source>%1: %2</source>
     <translation>%1: %2</translation></message>
+  <message numerus="yes"><source>%1; %Ln problem(s) in other clusters</source>
+    <translation><numerusform>%1; %Ln Problem in anderen Clustern</numerusform><numerusform>%1; %Ln Probleme in anderen Clustern</numerusform></translation></message>
   <message numerus="yes"><source>%Ln problem(s)</source>
     <translation><numerusform>%Ln Problem</numerusform><numerusform>%Ln Probleme</numerusform></translation></message>
   <message><source>Add one to begin</source>
     <translation>Fügen Sie einen hinzu</translation></message>
+  <message><source>All clusters</source>
+    <translation>Alle Cluster</translation></message>
   <message><source>Choose one</source>
     <translation>Wählen Sie einen</translation></message>
   <message><source>Manage %1</source>
     <translation>%1 verwalten</translation></message>
   <message><source>No cluster</source>
     <translation>Kein Cluster</translation></message>
+  <message><source>Overview</source>
+    <translation>Übersicht</translation></message>
   <message><source>Pages and topics</source>
     <translation>Seiten und Topics</translation></message>
   <message><source>Pin</source>
@@ -31986,20 +32193,12 @@
     <translation>%1 lokal</translation></message>
   <message numerus="yes"><source>%1 message(s)</source>
     <translation><numerusform>%1 Nachricht</numerusform><numerusform>%1 Nachrichten</numerusform></translation></message>
-  <message><source>%1 now</source>
-    <translation>jetzt %1</translation></message>
   <message numerus="yes"><source>%Ln partition(s)</source>
     <translation><numerusform>%Ln Partition</numerusform><numerusform>%Ln Partitionen</numerusform></translation></message>
   <message><source>Kafka does not report remote sizes</source>
     <translation>Kafka meldet keine Remote-Größen</translation></message>
   <message><source>Loading…</source>
     <translation>Wird geladen…</translation></message>
-  <message><source>Messages per second</source>
-    <translation>Nachrichten pro Sekunde</translation></message>
-  <message><source>Messages per second in %1</source>
-    <translation>Nachrichten pro Sekunde in %1</translation></message>
-  <message><source>No traffic was recorded in this period.</source>
-    <translation>In diesem Zeitraum wurde kein Traffic aufgezeichnet.</translation></message>
   <message><source>Older messages are in remote storage.</source>
     <translation>Ältere Nachrichten liegen im Remote-Speicher.</translation></message>
   <message><source>Partitions</source>

@@ -57,34 +57,37 @@
 </context>
 <context>
   <name>Alerts</name>
+  <message numerus="yes"><source>%1 The rule covers %Ln more problem(s).</source>
+    <translation><numerusform>%1 The rule covers %Ln more problem.</numerusform><numerusform>%1 The rule covers %Ln more problems.</numerusform></translation></message>
+  <message numerus="yes"><source>%1 broker(s)</source>
+    <translation><numerusform>%1 broker</numerusform><numerusform>%1 brokers</numerusform></translation></message>
+  <message numerus="yes"><source>%1 day(s)</source>
+    <translation><numerusform>%1 day</numerusform><numerusform>%1 days</numerusform></translation></message>
+  <message numerus="yes"><source>%1 hour(s)</source>
+    <translation><numerusform>%1 hour</numerusform><numerusform>%1 hours</numerusform></translation></message>
   <message numerus="yes"><source>%1 message(s)</source>
     <translation><numerusform>%1 message</numerusform><numerusform>%1 messages</numerusform></translation></message>
-  <message numerus="yes"><source>%Ln failed task(s) in %1</source>
-    <translation><numerusform>%Ln failed task in %1</numerusform><numerusform>%Ln failed tasks in %1</numerusform></translation></message>
-  <message numerus="yes"><source>%Ln offline partition(s) in %1</source>
-    <translation><numerusform>%Ln offline partition in %1</numerusform><numerusform>%Ln offline partitions in %1</numerusform></translation></message>
-  <message numerus="yes"><source>%Ln partition(s) below min.insync.replicas in %1</source>
-    <translation><numerusform>%Ln partition below min.insync.replicas in %1</numerusform><numerusform>%Ln partitions below min.insync.replicas in %1</numerusform></translation></message>
-  <message numerus="yes"><source>%Ln under-replicated partition(s) in %1</source>
-    <translation><numerusform>%Ln under-replicated partition in %1</numerusform><numerusform>%Ln under-replicated partitions in %1</numerusform></translation></message>
+  <message numerus="yes"><source>%1 partition(s)</source>
+    <translation><numerusform>%1 partition</numerusform><numerusform>%1 partitions</numerusform></translation></message>
+  <message numerus="yes"><source>%1 task(s)</source>
+    <translation><numerusform>%1 task</numerusform><numerusform>%1 tasks</numerusform></translation></message>
   <message numerus="yes"><source>%n alert rule(s) will change.</source>
     <translation><numerusform>%n alert rule will change.</numerusform><numerusform>%n alert rules will change.</numerusform></translation></message>
-  <message numerus="yes"><source>%n alert rule(s) will not notify you until the silence ends.</source>
-    <translation><numerusform>%n alert rule will not notify you until the silence ends.</numerusform><numerusform>%n alert rules will not notify you until the silence ends.</numerusform></translation></message>
   <message numerus="yes"><source>%n alert rule(s) will notify you again.</source>
     <translation><numerusform>%n alert rule will notify you again.</numerusform><numerusform>%n alert rules will notify you again.</numerusform></translation></message>
   <message numerus="yes"><source>%n rule(s)</source>
     <translation><numerusform>%n rule</numerusform><numerusform>%n rules</numerusform></translation></message>
-  <message numerus="yes"><source>No member reads %Ln partition(s), with %1 unread</source>
-    <translation><numerusform>No member reads %Ln partition, with %1 unread</numerusform><numerusform>No member reads %Ln partitions, with %1 unread</numerusform></translation></message>
-  <message numerus="yes"><source>The group gets no further in %Ln partition(s), with %1 unread</source>
-    <translation><numerusform>The group gets no further in %Ln partition, with %1 unread</numerusform><numerusform>The group gets no further in %Ln partitions, with %1 unread</numerusform></translation></message>
+  <message numerus="yes"><source>The problems of %n alert rule(s) will be muted.</source>
+    <translation><numerusform>The problems of %n alert rule will be muted.</numerusform><numerusform>The problems of %n alert rules will be muted.</numerusform></translation></message>
+  <message numerus="yes"><source>it has %n muted rule(s)</source>
+    <translation><numerusform>it has %n muted rule</numerusform><numerusform>it has %n muted rules</numerusform></translation></message>
   <message numerus="yes"><source>it has %n rule(s)</source>
     <translation><numerusform>it has %n rule</numerusform><numerusform>it has %n rules</numerusform></translation></message>
-  <message numerus="yes"><source>it has %n silenced rule(s)</source>
-    <translation><numerusform>it has %n silenced rule</numerusform><numerusform>it has %n silenced rules</numerusform></translation></message>
-  <message numerus="yes"><source>less than %Ln day(s) left</source>
-    <translation><numerusform>less than %Ln day left</numerusform><numerusform>less than %Ln days left</numerusform></translation></message>
+</context>
+<context>
+  <name>AllClustersText</name>
+  <message numerus="yes"><source>You have muted %n problem(s).</source>
+    <translation><numerusform>You have muted %n problem.</numerusform><numerusform>You have muted %n problems.</numerusform></translation></message>
 </context>
 <context>
   <name>Applications</name>
@@ -173,8 +176,13 @@
   <name>Charts</name>
   <message numerus="yes"><source>%1 request(s) and %2</source>
     <translation><numerusform>%1 request and %2</numerusform><numerusform>%1 requests and %2</numerusform></translation></message>
-  <message numerus="yes"><source>%n line(s) unknown</source>
-    <translation><numerusform>%n line unknown</numerusform><numerusform>%n lines unknown</numerusform></translation></message>
+</context>
+<context>
+  <name>ClusterFacts</name>
+  <message numerus="yes"><source>%1, %n broker(s)</source>
+    <translation><numerusform>%1, %n broker</numerusform><numerusform>%1, %n brokers</numerusform></translation></message>
+  <message numerus="yes"><source>No problem is known, but Samsa could not check %n cluster(s).</source>
+    <translation><numerusform>No problem is known, but Samsa could not check %n cluster.</numerusform><numerusform>No problem is known, but Samsa could not check %n clusters.</numerusform></translation></message>
 </context>
 <context>
   <name>ClusterNotice</name>
@@ -313,6 +321,8 @@
 </context>
 <context>
   <name>Diagnosis</name>
+  <message numerus="yes"><source>About %Ln message(s) were deleted before the group read them.</source>
+    <translation><numerusform>About %Ln message was deleted before the group read it.</numerusform><numerusform>About %Ln messages were deleted before the group read them.</numerusform></translation></message>
   <message numerus="yes"><source>At least %Ln message(s) were deleted before the group read them.</source>
     <translation><numerusform>At least %Ln message was deleted before the group read it.</numerusform><numerusform>At least %Ln messages were deleted before the group read them.</numerusform></translation></message>
   <message numerus="yes"><source>In that time a member has left at least %Ln time(s). The last one seen was %1 on %2, at %3.</source>
@@ -378,14 +388,10 @@
     <translation><numerusform>%Ln partition under min ISR</numerusform><numerusform>%Ln partitions under min ISR</numerusform></translation></message>
   <message numerus="yes"><source>%n leader(s) moved</source>
     <translation><numerusform>%n leader moved</numerusform><numerusform>%n leaders moved</numerusform></translation></message>
-  <message numerus="yes"><source>%n partition(s)</source>
-    <translation><numerusform>%n partition</numerusform><numerusform>%n partitions</numerusform></translation></message>
   <message numerus="yes"><source>%n partition(s) have a leader again</source>
     <translation><numerusform>%n partition has a leader again</numerusform><numerusform>%n partitions have a leader again</numerusform></translation></message>
   <message numerus="yes"><source>%n partition(s) without a leader</source>
     <translation><numerusform>%n partition without a leader</numerusform><numerusform>%n partitions without a leader</numerusform></translation></message>
-  <message numerus="yes"><source>%n replica(s)</source>
-    <translation><numerusform>%n replica</numerusform><numerusform>%n replicas</numerusform></translation></message>
   <message numerus="yes"><source>it joined the in-sync set of %n partition(s)</source>
     <translation><numerusform>it joined the in-sync set of %n partition</numerusform><numerusform>it joined the in-sync set of %n partitions</numerusform></translation></message>
   <message numerus="yes"><source>it joined the in-sync set of %n partition(s); all its replicas are in sync</source>
@@ -428,8 +434,6 @@
     <translation><numerusform>%1 reader and writer</numerusform><numerusform>%1 readers and writers</numerusform></translation></message>
   <message numerus="yes"><source>%1 topic(s)</source>
     <translation><numerusform>%1 topic</numerusform><numerusform>%1 topics</numerusform></translation></message>
-  <message numerus="yes"><source>%1, %n member(s)</source>
-    <translation><numerusform>%1, %n member</numerusform><numerusform>%1, %n members</numerusform></translation></message>
   <message numerus="yes"><source>%1, %n task(s)</source>
     <translation><numerusform>%1, %n task</numerusform><numerusform>%1, %n tasks</numerusform></translation></message>
   <message numerus="yes"><source>%n below min ISR</source>
@@ -480,8 +484,27 @@
 </context>
 <context>
   <name>GroupsPage</name>
-  <message numerus="yes"><source>%Ln behind</source>
-    <translation><numerusform>%Ln behind</numerusform><numerusform>%Ln behind</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln problem(s)</source>
+    <translation><numerusform>%Ln problem</numerusform><numerusform>%Ln problems</numerusform></translation></message>
+</context>
+<context>
+  <name>Inventory</name>
+  <message numerus="yes"><source>%Ln ACL(s) were added for %1.</source>
+    <translation><numerusform>%Ln ACL was added for %1.</numerusform><numerusform>%Ln ACLs were added for %1.</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln ACL(s) were removed from %1.</source>
+    <translation><numerusform>%Ln ACL was removed from %1.</numerusform><numerusform>%Ln ACLs were removed from %1.</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln setting(s) of %1 were changed.</source>
+    <translation><numerusform>%Ln setting of %1 was changed.</numerusform><numerusform>%Ln settings of %1 were changed.</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln topic(s)</source>
+    <translation><numerusform>%Ln topic</numerusform><numerusform>%Ln topics</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln topic(s) got more partitions: %1.</source>
+    <translation><numerusform>%Ln topic got more partitions: %1.</numerusform><numerusform>%Ln topics got more partitions: %1.</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln topic(s) were created: %1.</source>
+    <translation><numerusform>%Ln topic was created: %1.</numerusform><numerusform>%Ln topics were created: %1.</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln topic(s) were deleted and created again: %1.</source>
+    <translation><numerusform>%Ln topic was deleted and created again: %1.</numerusform><numerusform>%Ln topics were deleted and created again: %1.</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln topic(s) were deleted: %1.</source>
+    <translation><numerusform>%Ln topic was deleted: %1.</numerusform><numerusform>%Ln topics were deleted: %1.</numerusform></translation></message>
 </context>
 <context>
   <name>JsonNode</name>
@@ -600,38 +623,8 @@
 </context>
 <context>
   <name>Overview</name>
-  <message numerus="yes"><source>%1 There are %Ln more problem(s) of this kind.</source>
-    <translation><numerusform>%1 There is %Ln more problem of this kind.</numerusform><numerusform>%1 There are %Ln more problems of this kind.</numerusform></translation></message>
-  <message numerus="yes"><source>%1 holds %2 dead letter(s) that are still to be sent again.</source>
-    <translation><numerusform>%1 holds %2 dead letter that is still to be sent again.</numerusform><numerusform>%1 holds %2 dead letters that are still to be sent again.</numerusform></translation></message>
-  <message numerus="yes"><source>%1 message(s) of %2 failed in %3 and are still to be sent again.</source>
-    <translation><numerusform>%1 message of %2 failed in %3 and is still to be sent again.</numerusform><numerusform>%1 messages of %2 failed in %3 and are still to be sent again.</numerusform></translation></message>
-  <message numerus="yes"><source>%1 partition(s)</source>
-    <translation><numerusform>%1 partition</numerusform><numerusform>%1 partitions</numerusform></translation></message>
   <message numerus="yes"><source>%1; %Ln problem(s)</source>
     <translation><numerusform>%1; %Ln problem</numerusform><numerusform>%1; %Ln problems</numerusform></translation></message>
-  <message numerus="yes"><source>%Ln alert(s)</source>
-    <translation><numerusform>%Ln alert</numerusform><numerusform>%Ln alerts</numerusform></translation></message>
-  <message numerus="yes"><source>%Ln backup(s)</source>
-    <translation><numerusform>%Ln backup</numerusform><numerusform>%Ln backups</numerusform></translation></message>
-  <message numerus="yes"><source>%Ln consumer group(s)</source>
-    <translation><numerusform>%Ln consumer group</numerusform><numerusform>%Ln consumer groups</numerusform></translation></message>
-  <message numerus="yes"><source>%Ln problem(s) came and went in this period.</source>
-    <translation><numerusform>%Ln problem came and went in this period.</numerusform><numerusform>%Ln problems came and went in this period.</numerusform></translation></message>
-  <message numerus="yes"><source>No problems in the last %n day(s).</source>
-    <translation><numerusform>No problems in the last day.</numerusform><numerusform>No problems in the last %n days.</numerusform></translation></message>
-  <message numerus="yes"><source>No problems in the last %n hour(s).</source>
-    <translation><numerusform>No problems in the last hour.</numerusform><numerusform>No problems in the last %n hours.</numerusform></translation></message>
-  <message numerus="yes"><source>No problems in the last %n minute(s).</source>
-    <translation><numerusform>No problems in the last minute.</numerusform><numerusform>No problems in the last %n minutes.</numerusform></translation></message>
-  <message numerus="yes"><source>Nobody can read or write %1 partition(s), because no leader answers.</source>
-    <translation><numerusform>Nobody can read or write %1 partition, because no leader answers.</numerusform><numerusform>Nobody can read or write %1 partitions, because no leader answers.</numerusform></translation></message>
-  <message numerus="yes"><source>Producers with acks=all cannot write to %1 partition(s), because too few replicas are in sync.</source>
-    <translation><numerusform>Producers with acks=all cannot write to %1 partition, because too few replicas are in sync.</numerusform><numerusform>Producers with acks=all cannot write to %1 partitions, because too few replicas are in sync.</numerusform></translation></message>
-  <message numerus="yes"><source>Replicas are out of sync in %1 partition(s).</source>
-    <translation><numerusform>Replicas are out of sync in %1 partition.</numerusform><numerusform>Replicas are out of sync in %1 partitions.</numerusform></translation></message>
-  <message numerus="yes"><source>The cluster has no quorum, and cannot elect leaders until you start %n more broker(s).</source>
-    <translation><numerusform>The cluster has no quorum, and cannot elect leaders until you start %n more broker.</numerusform><numerusform>The cluster has no quorum, and cannot elect leaders until you start %n more brokers.</numerusform></translation></message>
   <message numerus="yes"><source>leads %n partition(s)</source>
     <translation><numerusform>leads %n partition</numerusform><numerusform>leads %n partitions</numerusform></translation></message>
   <message numerus="yes"><source>up, %Ln replica(s) behind</source>
@@ -639,6 +632,14 @@
 </context>
 <context>
   <name>Problem</name>
+  <message numerus="yes"><source>%1 backup(s)</source>
+    <translation><numerusform>%1 backup</numerusform><numerusform>%1 backups</numerusform></translation></message>
+  <message numerus="yes"><source>%1 holds %2 dead letter(s) that are still to be sent again.</source>
+    <translation><numerusform>%1 holds %2 dead letter that is still to be sent again.</numerusform><numerusform>%1 holds %2 dead letters that are still to be sent again.</numerusform></translation></message>
+  <message numerus="yes"><source>%1 message(s) of %2 failed in %3 and are still to be sent again.</source>
+    <translation><numerusform>%1 message of %2 failed in %3 and is still to be sent again.</numerusform><numerusform>%1 messages of %2 failed in %3 and are still to be sent again.</numerusform></translation></message>
+  <message numerus="yes"><source>%1 partition(s)</source>
+    <translation><numerusform>%1 partition</numerusform><numerusform>%1 partitions</numerusform></translation></message>
   <message numerus="yes"><source>%Ln dead letter(s) waited in %1.</source>
     <translation><numerusform>%Ln dead letter waited in %1.</numerusform><numerusform>%Ln dead letters waited in %1.</numerusform></translation></message>
   <message numerus="yes"><source>%Ln partition(s) were offline.</source>
@@ -647,8 +648,18 @@
     <translation><numerusform>%Ln partition was under min ISR.</numerusform><numerusform>%Ln partitions were under min ISR.</numerusform></translation></message>
   <message numerus="yes"><source>%Ln partition(s) were under-replicated.</source>
     <translation><numerusform>%Ln partition was under-replicated.</numerusform><numerusform>%Ln partitions were under-replicated.</numerusform></translation></message>
+  <message numerus="yes"><source>Group %1 is %2 message(s) behind.</source>
+    <translation><numerusform>Group %1 is %2 message behind.</numerusform><numerusform>Group %1 is %2 messages behind.</numerusform></translation></message>
+  <message numerus="yes"><source>Nobody can read or write %1 partition(s) of %2, because no leader answers.</source>
+    <translation><numerusform>Nobody can read or write %1 partition of %2, because no leader answers.</numerusform><numerusform>Nobody can read or write %1 partitions of %2, because no leader answers.</numerusform></translation></message>
+  <message numerus="yes"><source>Producers with acks=all cannot write to %1 partition(s) of %2, because too few replicas are in sync.</source>
+    <translation><numerusform>Producers with acks=all cannot write to %1 partition of %2, because too few replicas are in sync.</numerusform><numerusform>Producers with acks=all cannot write to %1 partitions of %2, because too few replicas are in sync.</numerusform></translation></message>
+  <message numerus="yes"><source>Replicas are out of sync in %1 partition(s) of %2.</source>
+    <translation><numerusform>Replicas are out of sync in %1 partition of %2.</numerusform><numerusform>Replicas are out of sync in %1 partitions of %2.</numerusform></translation></message>
   <message numerus="yes"><source>Samsa saw %Ln message(s) expire before group %1 read them.</source>
     <translation><numerusform>Samsa saw %Ln message expire before group %1 read it.</numerusform><numerusform>Samsa saw %Ln messages expire before group %1 read them.</numerusform></translation></message>
+  <message numerus="yes"><source>The cluster has no quorum, and cannot elect leaders until you start %n more broker(s).</source>
+    <translation><numerusform>The cluster has no quorum, and cannot elect leaders until you start %n more broker.</numerusform><numerusform>The cluster has no quorum, and cannot elect leaders until you start %n more brokers.</numerusform></translation></message>
 </context>
 <context>
   <name>ProviderAdmin</name>
@@ -747,8 +758,6 @@
 </context>
 <context>
   <name>Text</name>
-  <message numerus="yes"><source>%Ln problem(s) are muted: %1.</source>
-    <translation><numerusform>%Ln problem is muted: %1.</numerusform><numerusform>%Ln problems are muted: %1.</numerusform></translation></message>
   <message numerus="yes"><source>(%Ln internal topic(s))</source>
     <translation><numerusform>(%Ln internal topic)</numerusform><numerusform>(%Ln internal topics)</numerusform></translation></message>
   <message numerus="yes"><source>It is running, with %n member(s).</source>
@@ -790,6 +799,17 @@
   <name>ValueWriter</name>
   <message numerus="yes"><source>%n byte(s) as base64</source>
     <translation><numerusform>%n byte as base64</numerusform><numerusform>%n bytes as base64</numerusform></translation></message>
+</context>
+<context>
+  <name>Watch</name>
+  <message numerus="yes"><source>%1 There are %Ln more problem(s).</source>
+    <translation><numerusform>%1 There is %Ln more problem.</numerusform><numerusform>%1 There are %Ln more problems.</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln alert(s)</source>
+    <translation><numerusform>%Ln alert</numerusform><numerusform>%Ln alerts</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln consumer group(s)</source>
+    <translation><numerusform>%Ln consumer group</numerusform><numerusform>%Ln consumer groups</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln problem(s) are muted: %1.</source>
+    <translation><numerusform>%Ln problem is muted: %1.</numerusform><numerusform>%Ln problems are muted: %1.</numerusform></translation></message>
 </context>
 <context>
   <name>app::desktop::InterruptedReplays</name>
@@ -841,7 +861,7 @@
     <translation><numerusform>%n rule</numerusform><numerusform>%n rules</numerusform></translation></message>
 </context>
 <context>
-  <name>ui::alerts::SilenceDialog</name>
+  <name>ui::alerts::MuteDialog</name>
   <message numerus="yes"><source>%n selected rule(s)</source>
     <translation><numerusform>%n selected rule</numerusform><numerusform>%n selected rules</numerusform></translation></message>
 </context>
@@ -948,11 +968,6 @@
   <name>ui::flow::MapView</name>
   <message numerus="yes"><source>%n node(s). The arrow keys select one, and Enter opens it.</source>
     <translation><numerusform>%n node. The arrow keys select one, and Enter opens it.</numerusform><numerusform>%n nodes. The arrow keys select one, and Enter opens it.</numerusform></translation></message>
-</context>
-<context>
-  <name>ui::groups::AlertDialog</name>
-  <message numerus="yes"><source>%1 message(s)</source>
-    <translation><numerusform>%1 message</numerusform><numerusform>%1 messages</numerusform></translation></message>
 </context>
 <context>
   <name>ui::groups::GroupView</name>
@@ -1092,16 +1107,13 @@
     <translation><numerusform>%n missing on the target</numerusform><numerusform>%n missing on the target</numerusform></translation></message>
 </context>
 <context>
-  <name>ui::overview::AttentionCard</name>
-  <message numerus="yes"><source>%Ln problem(s)</source>
-    <translation><numerusform>%Ln problem</numerusform><numerusform>%Ln problems</numerusform></translation></message>
-</context>
-<context>
   <name>ui::overview::ChartCard</name>
+  <message numerus="yes"><source>%Ln left out</source>
+    <translation><numerusform>%Ln left out</numerusform><numerusform>%Ln left out</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln more</source>
+    <translation><numerusform>%Ln more</numerusform><numerusform>%Ln more</numerusform></translation></message>
   <message numerus="yes"><source>Sum of %Ln other(s)</source>
     <translation><numerusform>Sum of %Ln other</numerusform><numerusform>Sum of %Ln others</numerusform></translation></message>
-  <message numerus="yes"><source>Without %Ln muted or idle group(s)</source>
-    <translation><numerusform>Without %Ln muted or idle group</numerusform><numerusform>Without %Ln muted or idle groups</numerusform></translation></message>
   <message numerus="yes"><source>Worst of %Ln other(s)</source>
     <translation><numerusform>Worst of %Ln other</numerusform><numerusform>Worst of %Ln others</numerusform></translation></message>
 </context>
@@ -1125,15 +1137,6 @@
     <translation><numerusform>%n more topic</numerusform><numerusform>%n more topics</numerusform></translation></message>
 </context>
 <context>
-  <name>ui::sending::EditsPanel</name>
-  <message numerus="yes"><source>%n message(s) cannot be changed like this.</source>
-    <translation><numerusform>%n message cannot be changed like this.</numerusform><numerusform>%n messages cannot be changed like this.</numerusform></translation></message>
-  <message numerus="yes"><source>Preview of %n message(s).</source>
-    <translation><numerusform>Preview of %n message.</numerusform><numerusform>Preview of %n messages.</numerusform></translation></message>
-  <message numerus="yes"><source>Preview of the first %n message(s).</source>
-    <translation><numerusform>Preview of the first %n message.</numerusform><numerusform>Preview of the first %n messages.</numerusform></translation></message>
-</context>
-<context>
   <name>ui::replay::MaskingSection</name>
   <message numerus="yes"><source>%n more field(s) may be personal.</source>
     <translation><numerusform>%n more field may be personal.</numerusform><numerusform>%n more fields may be personal.</numerusform></translation></message>
@@ -1152,6 +1155,15 @@
   <name>ui::schemas::UsedByCard</name>
   <message numerus="yes"><source>in its latest %Ln message(s)</source>
     <translation><numerusform>in its latest message</numerusform><numerusform>in its latest %Ln messages</numerusform></translation></message>
+</context>
+<context>
+  <name>ui::sending::EditsPanel</name>
+  <message numerus="yes"><source>%n message(s) cannot be changed like this.</source>
+    <translation><numerusform>%n message cannot be changed like this.</numerusform><numerusform>%n messages cannot be changed like this.</numerusform></translation></message>
+  <message numerus="yes"><source>Preview of %n message(s).</source>
+    <translation><numerusform>Preview of %n message.</numerusform><numerusform>Preview of %n messages.</numerusform></translation></message>
+  <message numerus="yes"><source>Preview of the first %n message(s).</source>
+    <translation><numerusform>Preview of the first %n message.</numerusform><numerusform>Preview of the first %n messages.</numerusform></translation></message>
 </context>
 <context>
   <name>ui::settings::SettingsPage</name>
@@ -1173,6 +1185,8 @@
 </context>
 <context>
   <name>ui::shell::Sidebar</name>
+  <message numerus="yes"><source>%1; %Ln problem(s) in other clusters</source>
+    <translation><numerusform>%1; %Ln problem in other clusters</numerusform><numerusform>%1; %Ln problems in other clusters</numerusform></translation></message>
   <message numerus="yes"><source>%Ln problem(s)</source>
     <translation><numerusform>%Ln problem</numerusform><numerusform>%Ln problems</numerusform></translation></message>
 </context>

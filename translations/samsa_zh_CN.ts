@@ -653,6 +653,8 @@
     <translation>%1 %2</translation></message>
   <message><source>%1, %2 after %3</source>
     <translation>%1，始于%3后 %2</translation></message>
+  <message><source>%1, after %2</source>
+    <translation>%1，此前%2</translation></message>
   <message><source>%1, when %2</source>
     <translation>%1，当时%2</translation></message>
   <message numerus="yes"><source>%Ln member(s) joined</source>
@@ -711,6 +713,8 @@
     <translation>唯一的成员被替换</translation></message>
   <message><source>Joined and left</source>
     <translation>加入后离开</translation></message>
+  <message><source>Lag</source>
+    <translation>积压</translation></message>
   <message><source>Member replaced</source>
     <translation>成员被替换</translation></message>
   <message><source>Members changed</source>
@@ -739,6 +743,8 @@
     <translation>%1 中有消息在等待，但没有任何提交。</translation></message>
   <message><source>Nothing was committed in %1 while messages waited.</source>
     <translation>当时 %1 中有消息在等待，但没有任何提交。</translation></message>
+  <message><source>Now</source>
+    <translation>当前</translation></message>
   <message><source>Offsets reset</source>
     <translation>偏移量重置</translation></message>
   <message><source>Offsets were reset</source>
@@ -793,6 +799,8 @@
     <translation>时间段的终点。默认为现在。</translation></message>
   <message><source>The figures are approximate because %1.</source>
     <translation>这些数字为近似值。原因：%1。</translation></message>
+  <message><source>The group has read all messages.</source>
+    <translation>该组已读完所有消息。</translation></message>
   <message numerus="yes"><source>The group was moved past %Ln message(s) in %1.</source>
     <translation><numerusform>该组在 %1 中被前移，跳过了 %Ln 条消息。</numerusform></translation></message>
   <message numerus="yes"><source>The group went back by %Ln message(s) in %1.</source>
@@ -817,16 +825,18 @@
     <translation>成员发生了变更</translation></message>
   <message><source>The messages of this period cannot be counted.</source>
     <translation>无法统计此时间段的消息。</translation></message>
-  <message><source>The oldest part was left unread to stay within that limit. Ask for a shorter period or a longer step.</source>
-    <translation>为了不超出该限额，最早的部分未读取。请缩短时间段或增大步长。</translation></message>
+  <message><source>The oldest part was left unread to spare the cluster. Ask for a shorter period or a longer step.</source>
+    <translation>为减轻集群负担，未读取最早的部分。请缩短时间段或加大步长。</translation></message>
+  <message><source>The oldest unread message is %1 old.</source>
+    <translation>最早的未读消息距今 %1。</translation></message>
+  <message><source>The oldest unread message is %1 old. %2</source>
+    <translation>最早的未读消息距今 %1。%2</translation></message>
   <message><source>The peak was %1 messages in %2, starting at %3.</source>
     <translation>峰值为 %2 内 %1 条消息，始于 %3。</translation></message>
   <message><source>The same period a week earlier had %1.</source>
     <translation>一周前的同一时间段有 %1 条。</translation></message>
   <message><source>The start of the period, such as '6 h ago' or 'yesterday 14:00'.</source>
     <translation>时间段的起点，例如“6小时前”或“昨天 14:00”。</translation></message>
-  <message><source>The steps are counted from offsets, by message timestamp.</source>
-    <translation>各时段的数量根据偏移量按消息时间戳统计。</translation></message>
   <message><source>The topic got about %1 fewer messages than usual, then %2 more than usual.</source>
     <translation>该主题先比平时少收到约 %1 条消息，随后比平时多 %2 条。</translation></message>
   <message><source>The topic.</source>
@@ -835,10 +845,6 @@
     <translation>消息平稳到达，约为%1。</translation></message>
   <message><source>They were deleted from %1 before the group read them.</source>
     <translation>这些消息在该组读取之前已从 %1 中删除。</translation></message>
-  <message><source>This is based on message timestamps.</source>
-    <translation>此结论基于消息的时间戳。</translation></message>
-  <message><source>This took %1 of at most %2 requests, and %3 of at most %4.</source>
-    <translation>本次用了 %1 个请求（上限 %2）和 %3（上限 %4）。</translation></message>
   <message><source>Unknown</source>
     <translation>未知</translation></message>
   <message><source>Waiting for a broker since %1</source>
@@ -851,8 +857,6 @@
     <translation>读取量</translation></message>
   <message><source>What was written</source>
     <translation>写入量</translation></message>
-  <message><source>Writes are counted by message timestamp, and reading by commits.</source>
-    <translation>写入量按消息时间戳统计，读取量按提交统计。</translation></message>
   <message><source>a member joined</source>
     <translation>一个成员加入</translation></message>
   <message><source>a member joined and left again</source>
@@ -921,8 +925,8 @@
     <translation>该组越过的消息可能未读即过期</translation></message>
   <message><source>the group's commits of that time have not been read</source>
     <translation>尚未读取该组当时的提交</translation></message>
-  <message><source>the messages' timestamps do not fit the commits</source>
-    <translation>消息的时间戳与提交不符</translation></message>
+  <message><source>the messages' timestamps do not tell when they arrived</source>
+    <translation>消息的时间戳无法表明其到达时间</translation></message>
   <message><source>the oldest unread message is older than the period</source>
     <translation>最早的未读消息早于此时间段</translation></message>
   <message><source>the period must begin in the past, and before its end</source>
@@ -936,54 +940,40 @@
 </context>
 <context>
   <name>Alerts</name>
-  <message><source>%1 and %2 more</source>
-    <translation>%1 及另外 %2 个</translation></message>
-  <message><source>%1 because %2</source>
-    <translation>%1，原因：%2</translation></message>
-  <message><source>%1 expired before the group read them</source>
-    <translation>%1在该组读取前已过期</translation></message>
+  <message><source>%1 (%2)</source><comment>alert, group or topic</comment>
+    <translation>%1（%2）</translation></message>
+  <message numerus="yes"><source>%1 The rule covers %Ln more problem(s).</source>
+    <translation><numerusform>%1该规则还涵盖另外 %Ln 个问题。</numerusform></translation></message>
+  <message numerus="yes"><source>%1 broker(s)</source>
+    <translation><numerusform>%1 个 Broker</numerusform></translation></message>
+  <message numerus="yes"><source>%1 day(s)</source>
+    <translation><numerusform>%1 天</numerusform></translation></message>
   <message><source>%1 for %2</source><comment>limit, duration</comment>
     <translation>%1，持续 %2</translation></message>
+  <message numerus="yes"><source>%1 hour(s)</source>
+    <translation><numerusform>%1 小时</numerusform></translation></message>
+  <message><source>%1 in %2</source>
+    <translation>%1 以 %2 计</translation></message>
+  <message><source>%1 in %2 or as a time</source>
+    <translation>%1 以 %2 或时长计</translation></message>
   <message numerus="yes"><source>%1 message(s)</source>
     <translation><numerusform>%1 条消息</numerusform></translation></message>
-  <message><source>%1 · Rule: %2</source>
-    <translation>%1 · 规则：%2</translation></message>
-  <message><source>%1 · The problem began at %2</source>
-    <translation>%1 · 问题始于 %2</translation></message>
-  <message><source>%1 · The problem began before %2</source>
-    <translation>%1 · 问题在 %2 之前已出现</translation></message>
-  <message><source>%1, and the true figure may be higher</source>
-    <translation>%1，实际数值可能更高</translation></message>
-  <message><source>%1, in the topics that this login can see</source>
-    <translation>%1（限此登录身份可见的主题）</translation></message>
+  <message numerus="yes"><source>%1 partition(s)</source>
+    <translation><numerusform>%1 个分区</numerusform></translation></message>
+  <message numerus="yes"><source>%1 task(s)</source>
+    <translation><numerusform>%1 个任务</numerusform></translation></message>
+  <message><source>%1%</source>
+    <translation>%1%</translation></message>
   <message><source>%1, with a heartbeat every %2</source>
     <translation>%1，每 %2 发送一次心跳</translation></message>
-  <message><source>%1. Also affected: %2</source>
-    <translation>%1。同样受影响：%2</translation></message>
-  <message><source>%1: %2</source><comment>groups, what is known of the first</comment>
-    <translation>%1：%2</translation></message>
   <message><source>%1: %2 on %3</source><comment>status, alert, cluster</comment>
     <translation>%1：%3 上的%2</translation></message>
-  <message numerus="yes"><source>%Ln failed task(s) in %1</source>
-    <translation><numerusform>%1 中有 %Ln 个任务失败</numerusform></translation></message>
-  <message numerus="yes"><source>%Ln offline partition(s) in %1</source>
-    <translation><numerusform>%1 中有 %Ln 个离线分区</numerusform></translation></message>
-  <message numerus="yes"><source>%Ln partition(s) below min.insync.replicas in %1</source>
-    <translation><numerusform>%1 中有 %Ln 个分区低于 min.insync.replicas</numerusform></translation></message>
-  <message numerus="yes"><source>%Ln under-replicated partition(s) in %1</source>
-    <translation><numerusform>%1 中有 %Ln 个分区副本不足</numerusform></translation></message>
   <message numerus="yes"><source>%n alert rule(s) will change.</source>
     <translation><numerusform>将更改 %n 条告警规则。</numerusform></translation></message>
-  <message numerus="yes"><source>%n alert rule(s) will not notify you until the silence ends.</source>
-    <translation><numerusform>静默结束前，%n 条告警规则将不再发出通知。</numerusform></translation></message>
   <message numerus="yes"><source>%n alert rule(s) will notify you again.</source>
     <translation><numerusform>%n 条告警规则将恢复通知。</numerusform></translation></message>
   <message numerus="yes"><source>%n rule(s)</source>
     <translation><numerusform>%n 条规则</numerusform></translation></message>
-  <message><source>A count, a percentage of a disk, the days left of a certificate, the hours of a backup, or a lag in messages or as a time such as 5min.</source>
-    <translation>数量、磁盘百分比、证书剩余天数、距上次备份的小时数，或以消息数或时间（如 5min）表示的积压。</translation></message>
-  <message><source>A member holds partition %2 of %1 but commits nothing, with %3 unread</source>
-    <translation>有成员持有 %1 的分区 %2 但未提交任何偏移量，未读 %3</translation></message>
   <message><source>Add or change an alert rule</source>
     <translation>添加或更改告警规则</translation></message>
   <message><source>Add the recommended alert rules that a cluster lacks</source>
@@ -996,30 +986,8 @@
     <translation>%1 的告警将发送到 Webhook。</translation></message>
   <message><source>Alerts of %1 will no longer be posted to a webhook.</source>
     <translation>%1 的告警将不再发送到 Webhook。</translation></message>
-  <message><source>All brokers are up</source>
-    <translation>所有 Broker 均在线</translation></message>
-  <message><source>All replicas are in sync</source>
-    <translation>所有副本均已同步</translation></message>
-  <message><source>Backup too old</source>
-    <translation>备份过旧</translation></message>
-  <message><source>Broker %1 does not report its disk space</source>
-    <translation>Broker %1 不报告其磁盘空间</translation></message>
-  <message><source>Broker %1 is %2% full, with %3 free in %4</source>
-    <translation>Broker %1 的磁盘已用 %2%，%4 中剩余 %3</translation></message>
-  <message><source>Broker %1 is down</source>
-    <translation>Broker %1 已宕机</translation></message>
-  <message><source>Brokers %1 are down</source>
-    <translation>Broker %1 已宕机</translation></message>
-  <message><source>Brokers down</source>
-    <translation>Broker 宕机</translation></message>
   <message><source>Cannot be undone, because the history keeps no secrets.</source>
     <translation>无法撤销，因为历史中不保存机密。</translation></message>
-  <message><source>Cannot check broker %1: %2</source>
-    <translation>无法检查 Broker %1：%2</translation></message>
-  <message><source>Cannot connect: %1</source>
-    <translation>无法连接：%1</translation></message>
-  <message><source>Certificate expiring</source>
-    <translation>证书即将过期</translation></message>
   <message><source>Change alert rules</source>
     <translation>更改告警规则</translation></message>
   <message><source>Change rules</source>
@@ -1030,58 +998,20 @@
     <translation>更改 Webhook</translation></message>
   <message><source>Changed the alert rules of %1</source>
     <translation>已更改 %1 的告警规则</translation></message>
-  <message><source>Choose where the window posts a cluster's alerts</source>
-    <translation>选择窗口将集群告警发送到何处</translation></message>
-  <message><source>Cluster unreachable</source>
-    <translation>集群无法访问</translation></message>
-  <message><source>Consumer lag</source>
-    <translation>消费者积压</translation></message>
-  <message><source>Controller %1 leads the quorum</source>
-    <translation>控制器 %1 是仲裁的 Leader</translation></message>
-  <message><source>Controller quorum lost</source>
-    <translation>控制器仲裁丢失</translation></message>
+  <message><source>Choose where a cluster's alerts are posted</source>
+    <translation>选择集群告警的发送位置</translation></message>
   <message><source>Delivery</source>
     <translation>投递</translation></message>
   <message><source>Detail</source>
     <translation>详情</translation></message>
-  <message><source>Disk nearly full</source>
-    <translation>磁盘将满</translation></message>
-  <message><source>During a silence, events are only recorded. When it ends, you are notified of each alert whose status has changed.</source>
-    <translation>静默期间只记录事件。静默结束时，会就每个状态有变化的告警发出通知。</translation></message>
-  <message><source>End silence</source>
-    <translation>结束静默</translation></message>
-  <message><source>End the silence now.</source>
-    <translation>立即结束静默。</translation></message>
-  <message><source>End the silence of alerts on %1</source>
-    <translation>结束 %1 的告警静默</translation></message>
-  <message><source>Ended the silence of alerts on %1</source>
-    <translation>已结束 %1 的告警静默</translation></message>
-  <message><source>Enter a number of days from 1 to 36,500.</source>
-    <translation>请输入 1 到 36,500 的天数。</translation></message>
-  <message><source>Enter a number of hours from 1 to 36,500.</source>
-    <translation>请输入 1 到 36,500 之间的小时数。</translation></message>
-  <message><source>Enter a number of messages, or a duration such as 5 min.</source>
-    <translation>请输入消息数量，或 5 min 这样的时长。</translation></message>
-  <message><source>Enter a number, 0 or more.</source>
-    <translation>请输入不小于 0 的数字。</translation></message>
-  <message><source>Enter a percentage from 1 to 99.</source>
-    <translation>请输入 1 到 99 的百分比。</translation></message>
+  <message><source>Enter a number from %1 to %2.</source>
+    <translation>请输入 %1 到 %2 之间的数字。</translation></message>
+  <message><source>Enter a number, %1 or more.</source>
+    <translation>请输入不小于 %1 的数字。</translation></message>
+  <message><source>Enter a number, or a duration such as 5 min.</source>
+    <translation>请输入数字或时长，例如 5 分钟。</translation></message>
   <message><source>Events</source>
     <translation>事件</translation></message>
-  <message><source>Events are recorded only while the window is open.</source>
-    <translation>事件仅在窗口打开期间记录。</translation></message>
-  <message><source>Every partition has a leader</source>
-    <translation>每个分区都有 Leader</translation></message>
-  <message><source>Expired messages of %1</source>
-    <translation>%1 的过期消息</translation></message>
-  <message><source>Expired messages of groups matching %1</source>
-    <translation>匹配 %1 的组的过期消息</translation></message>
-  <message><source>Expired on %2: %3, on broker %1</source>
-    <translation>已于 %2 过期：%3，位于 Broker %1</translation></message>
-  <message><source>Expires on %2: %3, on broker %1</source>
-    <translation>将于 %2 过期：%3，位于 Broker %1</translation></message>
-  <message><source>Failed connector tasks</source>
-    <translation>失败的连接器任务</translation></message>
   <message><source>Firing</source>
     <translation>触发中</translation></message>
   <message><source>For</source>
@@ -1098,70 +1028,40 @@
     <translation>心跳：Samsa 正在监视 %1</translation></message>
   <message><source>How long the problem must last, such as 2min.</source>
     <translation>问题须持续的时长，例如 2min。</translation></message>
-  <message><source>How long the silence lasts, such as 2h.</source>
-    <translation>静默的时长，例如 2h。</translation></message>
-  <message><source>Lag of %1</source>
-    <translation>%1 的积压</translation></message>
-  <message><source>Lag of any group</source>
-    <translation>任意组的积压</translation></message>
-  <message><source>Lag of groups matching %1</source>
-    <translation>匹配 %1 的组的积压</translation></message>
+  <message><source>How long the problems stay muted, such as 2h.</source>
+    <translation>问题的屏蔽时长，例如 2h。</translation></message>
+  <message><source>It ended at %1</source>
+    <translation>结束于 %1</translation></message>
+  <message><source>It ended before %1</source>
+    <translation>结束于 %1 之前</translation></message>
   <message><source>Limit</source>
     <translation>阈值</translation></message>
   <message><source>List a cluster's alert rules and its webhook</source>
     <translation>列出集群的告警规则及其 Webhook</translation></message>
-  <message><source>List the alerts that the window has reported</source>
-    <translation>列出窗口报告过的告警</translation></message>
-  <message><source>Log directory %2 of broker %1 is offline</source>
-    <translation>Broker %1 的日志目录 %2 已离线</translation></message>
-  <message><source>Looking for backups</source>
-    <translation>正在查找备份</translation></message>
-  <message><source>Messages expired unread</source>
-    <translation>消息未读即过期</translation></message>
-  <message><source>Messages no longer expire unread</source>
-    <translation>消息不再未读即过期</translation></message>
-  <message><source>No backup of this cluster was completed on this computer</source>
-    <translation>此计算机上尚未完成过此集群的备份</translation></message>
-  <message><source>No connector task has failed</source>
-    <translation>没有失败的连接器任务</translation></message>
+  <message><source>List the alerts that were reported</source>
+    <translation>列出已报告的告警</translation></message>
+  <message><source>Mute</source>
+    <translation>屏蔽</translation></message>
+  <message><source>Mute alerts</source>
+    <translation>屏蔽告警</translation></message>
+  <message><source>Mute alerts on %1</source>
+    <translation>屏蔽 %1 的告警</translation></message>
+  <message><source>Mute the problems of one alert rule, or of all</source>
+    <translation>屏蔽一条或全部告警规则的问题</translation></message>
+  <message><source>Muted</source>
+    <translation>已屏蔽</translation></message>
+  <message><source>Muted alerts on %1</source>
+    <translation>已屏蔽 %1 的告警</translation></message>
+  <message><source>Muted until</source>
+    <translation>屏蔽至</translation></message>
   <message><source>No events were recorded.</source>
     <translation>没有记录到事件。</translation></message>
-  <message><source>No group is behind</source>
-    <translation>没有落后的组</translation></message>
-  <message><source>No group is stalled</source>
-    <translation>没有停滞的组</translation></message>
-  <message><source>No group is stopped</source>
-    <translation>没有停止的组</translation></message>
-  <message><source>No group matches this pattern</source>
-    <translation>没有组匹配此模式</translation></message>
-  <message numerus="yes"><source>No member reads %Ln partition(s), with %1 unread</source>
-    <translation><numerusform>%Ln 个分区没有成员读取，未读 %1</numerusform></translation></message>
-  <message><source>No member reads partition %2 of %1, with %3 unread</source>
-    <translation>没有成员读取 %1 的分区 %2，未读 %3</translation></message>
-  <message><source>No message has expired unread</source>
-    <translation>没有消息未读即过期</translation></message>
-  <message><source>No partition is below min.insync.replicas</source>
-    <translation>没有分区低于 min.insync.replicas</translation></message>
-  <message><source>No topic has gone silent</source>
-    <translation>没有断流的主题</translation></message>
-  <message><source>No topic matches this pattern</source>
-    <translation>没有主题匹配此模式</translation></message>
-  <message><source>Not connected</source>
-    <translation>未连接</translation></message>
-  <message><source>Not every group is visible</source>
-    <translation>并非所有组都可见</translation></message>
+  <message><source>Nothing needs attention.</source>
+    <translation>没有需要关注的问题。</translation></message>
   <message><source>OK</source>
     <translation>正常</translation></message>
-  <message><source>Offline partitions</source>
-    <translation>离线分区</translation></message>
-  <message><source>Only muted problems are open</source>
-    <translation>未解决的问题均已屏蔽</translation></message>
   <message><source>Options that you leave out keep their values, or get their defaults in a new rule.</source>
     <translation>未指定的选项保持原值；如果是新规则，则取默认值。</translation></message>
-  <message><source>Partitions under min ISR</source>
-    <translation>低于最小 ISR 的分区</translation></message>
-  <message><source>Pause the notifications of one alert rule, or of all</source>
-    <translation>暂停一条或所有告警规则的通知</translation></message>
   <message><source>Pending</source>
     <translation>待触发</translation></message>
   <message><source>Post a heartbeat this often, such as 5min.</source>
@@ -1176,58 +1076,30 @@
     <translation>已移除 %1 的 Webhook</translation></message>
   <message><source>Resolved</source>
     <translation>已恢复</translation></message>
+  <message><source>Rule: %1</source>
+    <translation>规则：%1</translation></message>
   <message><source>Rules</source>
     <translation>规则</translation></message>
   <message><source>Rules: %1 firing, %2 pending, %3 unknown, %4 OK</source>
     <translation>规则：%1 条触发中，%2 条待触发，%3 条未知，%4 条正常</translation></message>
+  <message><source>Samsa can check this rule again.</source>
+    <translation>Samsa 已能再次检查此规则。</translation></message>
   <message><source>Samsa can deliver alerts to this webhook</source>
     <translation>Samsa 可以向此 Webhook 发送告警</translation></message>
-  <message><source>Samsa checks these rules while its window is open. The cluster is not changed.</source>
-    <translation>Samsa 在窗口打开期间检查这些规则。集群不会被更改。</translation></message>
-  <message><source>Samsa did not watch all the time, but saw %1 expire unread</source>
-    <translation>Samsa 并未全程观察，但发现 %1未读即过期</translation></message>
-  <message><source>Samsa has not watched the group for long enough</source>
-    <translation>Samsa 监视该组的时间还不够长</translation></message>
-  <message><source>Samsa has not watched the topic for long enough</source>
-    <translation>Samsa 观察的时间还不够长，无法判断是否断流</translation></message>
+  <message><source>Samsa closed before it was sent</source>
+    <translation>Samsa 在发送前已关闭</translation></message>
+  <message><source>Samsa has not checked this yet.</source>
+    <translation>Samsa 尚未检查此项。</translation></message>
   <message><source>Set the webhook of %1</source>
     <translation>设置 %1 的 Webhook</translation></message>
   <message><source>Set the webhook of %1</source><comment>done</comment>
     <translation>已设置 %1 的 Webhook</translation></message>
   <message><source>Set webhook</source>
     <translation>设置 Webhook</translation></message>
-  <message><source>Silence</source>
-    <translation>静默</translation></message>
-  <message><source>Silence alerts</source>
-    <translation>静默告警</translation></message>
-  <message><source>Silence alerts on %1</source>
-    <translation>静默 %1 的告警</translation></message>
-  <message><source>Silenced alerts on %1</source>
-    <translation>已静默 %1 的告警</translation></message>
-  <message><source>Silenced until</source>
-    <translation>静默至</translation></message>
-  <message><source>Silent topic %1</source>
-    <translation>断流的主题 %1</translation></message>
-  <message><source>Silent topics</source>
-    <translation>断流的主题</translation></message>
-  <message><source>Silent topics matching %1</source>
-    <translation>匹配 %1 的断流主题</translation></message>
-  <message><source>Stalled group %1</source>
-    <translation>停滞的组 %1</translation></message>
-  <message><source>Stalled groups</source>
-    <translation>停滞的组</translation></message>
-  <message><source>Stalled groups matching %1</source>
-    <translation>匹配 %1 的停滞组</translation></message>
   <message><source>Status</source>
     <translation>状态</translation></message>
   <message><source>Stop posting a cluster's alerts</source>
     <translation>停止发送集群的告警</translation></message>
-  <message><source>Stopped group %1</source>
-    <translation>停止的组 %1</translation></message>
-  <message><source>Stopped groups</source>
-    <translation>停止的组</translation></message>
-  <message><source>Stopped groups matching %1</source>
-    <translation>匹配 %1 的停止组</translation></message>
   <message><source>Test</source>
     <translation>测试</translation></message>
   <message><source>Test of the alerts for %1</source>
@@ -1238,206 +1110,143 @@
     <translation>URL 和请求头保存在密钥环中，否则保存在保险库中。要先试用 URL，请运行 samsa watch --test-webhook。</translation></message>
   <message><source>The URL is not saved. The window posts alerts until Samsa closes.</source>
     <translation>URL 不会保存。窗口会持续发送告警，直到 Samsa 关闭。</translation></message>
-  <message><source>The URL is saved in the keychain. The window posts alerts while it is open.</source>
-    <translation>URL 保存在密钥环中。窗口打开期间会发送告警。</translation></message>
-  <message><source>The URL is saved in the vault. The window posts alerts while it is open and the vault is unlocked.</source>
-    <translation>URL 保存在保险库中。窗口打开且保险库已解锁期间会发送告警。</translation></message>
-  <message><source>The backup in %1 is missing, unfinished or damaged</source>
-    <translation>%1 中的备份缺失、未完成或已损坏</translation></message>
-  <message><source>The client certificate expired on %1</source>
-    <translation>客户端证书已于 %1 过期</translation></message>
-  <message><source>The client certificate expires on %1</source>
-    <translation>客户端证书将于 %1 过期</translation></message>
-  <message><source>The cluster does not list this group</source>
-    <translation>集群未列出此组</translation></message>
-  <message><source>The cluster does not list this topic</source>
-    <translation>集群未列出此主题</translation></message>
-  <message><source>The cluster has no groups</source>
-    <translation>集群没有组</translation></message>
-  <message><source>The cluster is responding</source>
-    <translation>集群有响应</translation></message>
-  <message><source>The cluster is unreachable</source>
-    <translation>集群无法访问</translation></message>
-  <message><source>The controllers have no leader</source>
-    <translation>控制器没有 Leader</translation></message>
+  <message><source>The URL is saved in the keychain.</source>
+    <translation>URL 保存在密钥环中。</translation></message>
+  <message><source>The URL is saved in the vault. Alerts are posted only while the vault is unlocked.</source>
+    <translation>URL 保存在保险库中。仅在保险库解锁时才会发送告警。</translation></message>
+  <message><source>The cluster is not changed.</source>
+    <translation>集群不会被更改。</translation></message>
+  <message><source>The figure is back within the rule's limit.</source>
+    <translation>数值已回到规则的阈值之内。</translation></message>
   <message><source>The format to post. By default, the URL's host decides.</source>
     <translation>发送的格式。默认由 URL 的主机决定。</translation></message>
-  <message numerus="yes"><source>The group gets no further in %Ln partition(s), with %1 unread</source>
-    <translation><numerusform>该组在 %Ln 个分区中没有进展，未读：%1</numerusform></translation></message>
-  <message><source>The group gets no further in partition %2 of %1, with %3 unread</source>
-    <translation>该组在 %1 的分区 %2 中没有进展，未读：%3</translation></message>
-  <message><source>The group has no lag</source>
-    <translation>该组没有积压</translation></message>
-  <message><source>The group is %1 behind</source>
-    <translation>该组落后 %1</translation></message>
-  <message><source>The group is not stalled</source>
-    <translation>该组未停滞</translation></message>
-  <message><source>The group is not stopped</source>
-    <translation>该组未停止</translation></message>
-  <message><source>The group is not visible</source>
-    <translation>该组不可见</translation></message>
-  <message><source>The group is stalled</source>
-    <translation>该组已停滞</translation></message>
-  <message><source>The group is stopped</source>
-    <translation>该组已停止</translation></message>
-  <message><source>The group no longer exists</source>
-    <translation>该组已不存在</translation></message>
-  <message><source>The group of a lag, stalled, stopped or expired alert. In its name, * matches any text.</source>
-    <translation>lag、stalled、stopped 或 expired 告警所针对的组。名称中的 * 匹配任意文本。</translation></message>
-  <message><source>The group reads again, but has not recovered yet</source>
-    <translation>该组已重新开始读取，但尚未恢复</translation></message>
-  <message><source>The group reads no topic</source>
-    <translation>该组未读取任何主题</translation></message>
-  <message><source>The group's lag is not known yet</source>
-    <translation>该组的积压尚未知</translation></message>
-  <message><source>The kind of alert.</source>
-    <translation>告警的类型。</translation></message>
-  <message><source>The last backup to %1 is %2 h old</source>
-    <translation>距上次备份到 %1 已有 %2 小时</translation></message>
-  <message><source>The list of brokers cannot be confirmed</source>
-    <translation>无法确认 Broker 列表</translation></message>
-  <message><source>The problem is muted</source>
-    <translation>该问题已屏蔽</translation></message>
-  <message><source>The quorum cannot be checked</source>
-    <translation>无法检查仲裁</translation></message>
+  <message><source>The group, for %1. In its name, * matches any text.</source>
+    <translation>组，用于 %1。名称中的 * 匹配任意文本。</translation></message>
+  <message><source>The kind of problem.</source>
+    <translation>问题的类型。</translation></message>
+  <message><source>The limit: %1.</source>
+    <translation>阈值：%1。</translation></message>
+  <message><source>The problem began at %1</source>
+    <translation>问题开始于 %1</translation></message>
+  <message><source>The problem began before %1</source>
+    <translation>问题开始于 %1 之前</translation></message>
+  <message><source>The problem ended while Samsa was not watching.</source>
+    <translation>该问题在 Samsa 未观察期间结束。</translation></message>
+  <message numerus="yes"><source>The problems of %n alert rule(s) will be muted.</source>
+    <translation><numerusform>将屏蔽 %n 条告警规则的问题。</numerusform></translation></message>
+  <message><source>The rule was removed.</source>
+    <translation>该规则已被移除。</translation></message>
   <message><source>The saved URL and headers are deleted.</source>
     <translation>已保存的 URL 和请求头将被删除。</translation></message>
-  <message><source>The topic cannot be checked</source>
-    <translation>无法检查该主题</translation></message>
-  <message><source>The topic gets messages again</source>
-    <translation>该主题重新收到消息</translation></message>
-  <message><source>The topic gets messages again, but has not recovered yet</source>
-    <translation>该主题已重新收到消息，但尚未恢复</translation></message>
-  <message><source>The topic has had no message for %1</source>
-    <translation>该主题已有 %1 未收到消息</translation></message>
-  <message><source>The topic has not gone silent</source>
-    <translation>该主题未断流</translation></message>
-  <message><source>The topic no longer exists</source>
-    <translation>该主题已不存在</translation></message>
-  <message><source>The topic of a silent alert. In its name, * matches any text.</source>
-    <translation>silent 告警所针对的主题。名称中的 * 匹配任意文本。</translation></message>
+  <message><source>The status is unknown because %1.</source>
+    <translation>状态未知。原因：%1。</translation></message>
+  <message><source>The status of %1 is unknown because %2.</source>
+    <translation>%1 的状态未知。原因：%2。</translation></message>
+  <message><source>The topic, for %1. In its name, * matches any text.</source>
+    <translation>主题，用于 %1。名称中的 * 匹配任意文本。</translation></message>
   <message><source>The webhook's URL.</source>
     <translation>Webhook 的 URL。</translation></message>
   <message><source>There are no rules.</source>
     <translation>没有规则。</translation></message>
   <message><source>There is no webhook.</source>
     <translation>没有 Webhook。</translation></message>
-  <message><source>These rules are checked only while the window is open. To check the cluster now, run samsa watch --once.</source>
-    <translation>这些规则仅在窗口打开期间检查。要立即检查集群，请运行 samsa watch --once。</translation></message>
   <message><source>This alert has no limit.</source>
     <translation>此告警没有阈值。</translation></message>
-  <message><source>This cannot be checked</source>
-    <translation>无法检查此项</translation></message>
-  <message><source>This cannot be checked in full</source>
-    <translation>无法完整检查此项</translation></message>
-  <message><source>This connection does not use TLS</source>
-    <translation>此连接未使用 TLS</translation></message>
-  <message><source>This connection has no Connect cluster</source>
-    <translation>此连接没有 Connect 集群</translation></message>
-  <message><source>This login cannot see any topic</source>
-    <translation>此登录身份看不到任何主题</translation></message>
-  <message><source>This problem has ended, and another one has begun</source>
-    <translation>此问题已结束，但出现了另一个问题</translation></message>
+  <message><source>This also covers problems that have yet to begin, as in maintenance.</source>
+    <translation>这也包括尚未开始的问题，例如维护期间的问题。</translation></message>
   <message><source>Time</source>
     <translation>时间</translation></message>
   <message><source>Topic</source>
     <translation>主题</translation></message>
-  <message><source>Under-replicated partitions</source>
-    <translation>副本不足的分区</translation></message>
   <message><source>Undo removes the webhook.</source>
     <translation>撤销将移除 Webhook。</translation></message>
   <message><source>Undo restores the previous rules.</source>
     <translation>撤销将恢复之前的规则。</translation></message>
-  <message><source>Undo restores the previous silences.</source>
-    <translation>撤销将恢复之前的静默设置。</translation></message>
+  <message><source>Undo restores what was muted before.</source>
+    <translation>撤销会恢复之前的屏蔽状态。</translation></message>
   <message><source>Unit</source>
     <translation>单位</translation></message>
   <message><source>Unknown</source>
     <translation>未知</translation></message>
-  <message><source>Waiting for Kafka Connect</source>
-    <translation>正在等待 Kafka Connect</translation></message>
-  <message><source>Waiting for the cluster</source>
-    <translation>正在等待集群</translation></message>
+  <message><source>Unmute</source>
+    <translation>取消屏蔽</translation></message>
+  <message><source>Unmute alerts on %1</source>
+    <translation>取消屏蔽 %1 的告警</translation></message>
+  <message><source>Unmute the problems of one alert rule, or of all</source>
+    <translation>取消屏蔽一条或全部告警规则的问题</translation></message>
+  <message><source>Unmuted alerts on %1</source>
+    <translation>已取消屏蔽 %1 的告警</translation></message>
   <message><source>Webhook</source>
     <translation>Webhook</translation></message>
-  <message><source>When the silence ends, such as 2026-11-26T14:00.</source>
-    <translation>静默的结束时间，例如 2026-11-26T14:00。</translation></message>
+  <message><source>When they are unmuted, such as 2026-11-26T14:00.</source>
+    <translation>取消屏蔽的时间，例如 2026-11-26T14:00。</translation></message>
+  <message><source>You are notified of each problem that is still there afterwards.</source>
+    <translation>之后仍存在的每个问题都会通知您。</translation></message>
   <message><source>alerts are kept for saved connections and local clusters; save this one with samsa connection add, or use samsa watch</source>
     <translation>仅为已保存的连接和本地集群保留告警；请用 samsa connection add 保存此连接，或使用 samsa watch</translation></message>
-  <message><source>at least one</source>
-    <translation>至少一个</translation></message>
-  <message><source>give one of --for, --until and --end</source>
-    <translation>请指定 --for、--until 和 --end 之一</translation></message>
+  <message><source>at once</source>
+    <translation>立即</translation></message>
+  <message><source>for %1</source><comment>duration</comment>
+    <translation>持续 %1</translation></message>
+  <message><source>give either --for or --until</source>
+    <translation>请指定 --for 或 --until 之一</translation></message>
+  <message numerus="yes"><source>it has %n muted rule(s)</source>
+    <translation><numerusform>有 %n 条已屏蔽的规则</numerusform></translation></message>
   <message numerus="yes"><source>it has %n rule(s)</source>
     <translation><numerusform>现有 %n 条规则</numerusform></translation></message>
-  <message numerus="yes"><source>it has %n silenced rule(s)</source>
-    <translation><numerusform>现有 %n 条被静默的规则</numerusform></translation></message>
   <message><source>it has no alert rules</source>
     <translation>它没有告警规则</translation></message>
   <message><source>it has no webhook</source>
     <translation>它没有 Webhook</translation></message>
   <message><source>it is saved</source>
     <translation>已保存</translation></message>
-  <message><source>it refused the request (%1)</source>
-    <translation>它拒绝了请求（%1）</translation></message>
-  <message numerus="yes"><source>less than %Ln day(s) left</source>
-    <translation><numerusform>剩余不足 %Ln 天</numerusform></translation></message>
-  <message><source>messages expire unread</source>
-    <translation>消息未读即过期</translation></message>
+  <message><source>less than %1 left</source>
+    <translation>剩余不足 %1</translation></message>
   <message><source>more than %1</source>
     <translation>超过 %1</translation></message>
-  <message><source>name an alert, such as brokers-down or lag</source>
-    <translation>请指定告警，例如 brokers-down 或 lag</translation></message>
-  <message><source>no quorum</source>
-    <translation>无仲裁</translation></message>
-  <message><source>no response</source>
-    <translation>无响应</translation></message>
+  <message><source>muted until %1</source>
+    <translation>屏蔽至 %1</translation></message>
+  <message><source>name the kind of problem; --help lists them</source>
+    <translation>请指定问题的类型；--help 会列出所有类型</translation></message>
+  <message><source>no rule is muted</source>
+    <translation>没有已屏蔽的规则</translation></message>
   <message><source>none is saved</source>
     <translation>未保存任何 Webhook</translation></message>
-  <message><source>not every broker could be checked</source>
-    <translation>未能检查所有 Broker</translation></message>
-  <message><source>not every group could be checked</source>
-    <translation>未能检查所有组</translation></message>
-  <message><source>not silenced</source>
-    <translation>未静默</translation></message>
-  <message><source>nothing is silenced</source>
-    <translation>没有被静默的告警</translation></message>
-  <message><source>older than %1 h</source>
-    <translation>超过 %1 小时</translation></message>
-  <message><source>only lag, stalled, stopped and expired alerts watch a group</source>
-    <translation>只有 lag、stalled、stopped 和 expired 告警会监视组</translation></message>
-  <message><source>only the silent alert watches a topic</source>
-    <translation>只有 silent 告警会监视主题</translation></message>
-  <message><source>over %1% full</source>
-    <translation>已用超过 %1%</translation></message>
-  <message><source>silenced until %1</source>
-    <translation>静默至 %1</translation></message>
-  <message><source>silent</source>
-    <translation>断流</translation></message>
-  <message><source>stalled</source>
-    <translation>停滞</translation></message>
-  <message><source>stopped</source>
-    <translation>已停止</translation></message>
+  <message><source>not muted</source>
+    <translation>未屏蔽</translation></message>
   <message><source>the previous URL is no longer used, but it could not be deleted: %1</source>
     <translation>之前的 URL 已不再使用，但无法删除：%1</translation></message>
+  <message><source>the rules are already muted like this</source>
+    <translation>这些规则已按此方式屏蔽</translation></message>
   <message><source>the rules are already set like this</source>
     <translation>规则已是如此设置</translation></message>
-  <message><source>the silence is already set like this</source>
-    <translation>静默已是如此设置</translation></message>
   <message><source>the stored change names an unknown alert</source>
     <translation>已存储的更改指定了未知的告警</translation></message>
   <message><source>there is no such rule; see samsa alert list</source>
     <translation>该规则不存在；请参见 samsa alert list</translation></message>
+  <message><source>this alert does not watch a group</source>
+    <translation>此告警不针对组</translation></message>
+  <message><source>this alert does not watch a topic</source>
+    <translation>此告警不针对主题</translation></message>
   <message><source>this alert needs a group, or '*' for all groups</source>
     <translation>此告警需要指定组，或用 '*' 表示所有组</translation></message>
   <message><source>this alert needs a topic, or '*' for all topics</source>
     <translation>此告警需要指定主题，或用 '*' 表示所有主题</translation></message>
-  <message><source>this login needs the Describe permission on the cluster</source>
-    <translation>此登录身份需要集群的 Describe 权限</translation></message>
   <message><source>this time has passed; choose a later one</source>
     <translation>此时间已过；请选择更晚的时间</translation></message>
   <message><source>webhook</source>
     <translation>Webhook</translation></message>
+</context>
+<context>
+  <name>AllClustersText</name>
+  <message><source>Muted</source>
+    <translation>已屏蔽</translation></message>
+  <message><source>Open</source>
+    <translation>打开</translation></message>
+  <message numerus="yes"><source>You have muted %n problem(s).</source>
+    <translation><numerusform>您已屏蔽 %n 个问题。</numerusform></translation></message>
+  <message><source>parts of %1</source>
+    <translation>%1 的部分内容</translation></message>
 </context>
 <context>
   <name>Applications</name>
@@ -1712,6 +1521,11 @@
     <translation>%1-%2 的偏移量 %3 处</translation></message>
   <message><source>request to the cluster</source>
     <translation>向集群发送请求</translation></message>
+</context>
+<context>
+  <name>BackgroundWatch</name>
+  <message><source>Alerts need your attention</source>
+    <translation>有告警需要您关注</translation></message>
 </context>
 <context>
   <name>Backups</name>
@@ -2937,10 +2751,10 @@
     <translation>%1：近似值。原因：%2。</translation></message>
   <message><source>%1: unknown, because %2.</source>
     <translation>%1：未知。原因：%2。</translation></message>
-  <message numerus="yes"><source>%n line(s) unknown</source>
-    <translation><numerusform>%n 条曲线未知</numerusform></translation></message>
   <message><source>0 s</source>
     <translation>0 秒</translation></message>
+  <message><source>A part of this period is not loaded.</source>
+    <translation>此时间段有一部分未加载。</translation></message>
   <message><source>A part of this period is only in tiered storage.</source>
     <translation>此时间段有一部分仅存于分层存储。</translation></message>
   <message><source>Approximate, because %1.</source>
@@ -2955,24 +2769,20 @@
     <translation>复制</translation></message>
   <message><source>Include tiered storage</source>
     <translation>包含分层存储</translation></message>
-  <message><source>Loading earlier activity from the cluster…</source>
-    <translation>正在从集群加载早先的活动…</translation></message>
-  <message><source>Loading earlier activity took %1.</source>
-    <translation>加载早先的活动用时 %1。</translation></message>
+  <message><source>It has been watching since %1.</source>
+    <translation>Samsa 自 %1 起开始观察。</translation></message>
   <message><source>Loading earlier activity was cancelled.</source>
     <translation>已取消加载早先的活动。</translation></message>
+  <message><source>Loading earlier activity…</source>
+    <translation>正在加载早先的活动…</translation></message>
   <message><source>No data for this period.</source>
     <translation>此时间段内没有数据。</translation></message>
-  <message><source>Partly approximate:</source>
-    <translation>部分为近似值：</translation></message>
-  <message><source>Reconstructed</source>
-    <translation>重建</translation></message>
   <message><source>Reconstructed by message timestamp.</source>
     <translation>按消息时间戳重建。</translation></message>
   <message><source>Samsa could not load earlier activity, and will try again. %1</source>
     <translation>Samsa 未能加载早先的活动，稍后将重试。%1</translation></message>
-  <message><source>Samsa stopped reading at its limit of %1.</source>
-    <translation>Samsa 已达到限额（%1），停止了读取。</translation></message>
+  <message><source>Samsa reconstructed the dotted part from message timestamps and commits.</source>
+    <translation>虚线部分由 Samsa 根据消息时间戳和提交记录重建。</translation></message>
   <message><source>Save chart as CSV</source>
     <translation>将图表保存为 CSV</translation></message>
   <message><source>Save chart as image</source>
@@ -2989,28 +2799,20 @@
     <translation>其余的仅在 Samsa 观察期间可知。</translation></message>
   <message><source>There is no chart here.</source>
     <translation>此处没有图表。</translation></message>
+  <message><source>This line is partly approximate, because %1.</source>
+    <translation>这条线有一部分是近似值。原因：%1。</translation></message>
+  <message><source>This line is unknown at times, because %1.</source>
+    <translation>这条线在部分时段未知。原因：%1。</translation></message>
+  <message><source>This line is unknown before %1, because %2.</source>
+    <translation>这条线在 %1 之前未知。原因：%2。</translation></message>
   <message><source>This view may use up to %1. So far it has used %2.</source>
     <translation>此视图最多可使用 %1，目前已使用 %2。</translation></message>
   <message><source>Time</source>
     <translation>时间</translation></message>
   <message><source>Unknown</source>
     <translation>未知</translation></message>
-  <message><source>Unknown at about %1:</source>
-    <translation>%1 前后未知：</translation></message>
-  <message><source>Unknown at times:</source>
-    <translation>部分时间未知：</translation></message>
-  <message><source>Unknown before about %1:</source>
-    <translation>约 %1 之前未知：</translation></message>
-  <message><source>Unknown from about %1 to %2:</source>
-    <translation>约 %1 至 %2 未知：</translation></message>
   <message><source>Unknown, because %1.</source>
     <translation>未知。原因：%1。</translation></message>
-  <message><source>Unknown:</source>
-    <translation>未知：</translation></message>
-  <message><source>Watched</source>
-    <translation>观察所得</translation></message>
-  <message><source>Watched since %1</source>
-    <translation>自 %1 起观察</translation></message>
   <message><source>about %1</source>
     <translation>约 %1</translation></message>
   <message><source>and %1 more</source>
@@ -3019,8 +2821,6 @@
     <translation>按消息时间戳</translation></message>
   <message><source>from Prometheus</source>
     <translation>来自 Prometheus</translation></message>
-  <message><source>from timestamps and commits</source>
-    <translation>根据时间戳和提交</translation></message>
   <message><source>watched</source>
     <translation>观察所得</translation></message>
 </context>
@@ -3054,6 +2854,73 @@
     <translation>librdkafka、kcat</translation></message>
   <message><source>the client settings</source>
     <translation>客户端配置</translation></message>
+</context>
+<context>
+  <name>ClusterFacts</name>
+  <message><source>%1 needs you first. %2</source>
+    <translation>%1 最需要您关注。%2</translation></message>
+  <message><source>%1 needs you. %2</source>
+    <translation>%1 需要您关注。%2</translation></message>
+  <message numerus="yes"><source>%1, %n broker(s)</source>
+    <translation><numerusform>%1，%n 个 Broker</numerusform></translation></message>
+  <message><source>All clusters are fine.</source>
+    <translation>所有集群均正常。</translation></message>
+  <message><source>All known problems are muted.</source>
+    <translation>所有已知问题均已屏蔽。</translation></message>
+  <message><source>All running clusters are fine.</source>
+    <translation>所有运行中的集群均正常。</translation></message>
+  <message><source>Broker %1</source>
+    <translation>Broker %1</translation></message>
+  <message><source>Connect</source>
+    <translation>连接</translation></message>
+  <message><source>Edit connection…</source>
+    <translation>编辑连接…</translation></message>
+  <message><source>It does not answer.</source>
+    <translation>该集群无响应。</translation></message>
+  <message><source>It has not answered since %1.</source>
+    <translation>该集群自 %1 起无响应。</translation></message>
+  <message><source>It is not connected.</source>
+    <translation>该集群未连接。</translation></message>
+  <message><source>It is paused for a moment.</source>
+    <translation>该集群已短暂暂停。</translation></message>
+  <message><source>It is stopped.</source>
+    <translation>该集群已停止。</translation></message>
+  <message><source>It needs a password.</source>
+    <translation>该集群需要密码。</translation></message>
+  <message><source>It refuses the login.</source>
+    <translation>该集群拒绝登录。</translation></message>
+  <message><source>Its connection's settings are not valid.</source>
+    <translation>其连接配置无效。</translation></message>
+  <message><source>Its password is in the locked vault.</source>
+    <translation>其密码位于已锁定的保险库中。</translation></message>
+  <message><source>Local</source>
+    <translation>本地</translation></message>
+  <message><source>No cluster is connected.</source>
+    <translation>没有已连接的集群。</translation></message>
+  <message numerus="yes"><source>No problem is known, but Samsa could not check %n cluster(s).</source>
+    <translation><numerusform>没有已知问题，但 Samsa 未能检查 %n 个集群。</numerusform></translation></message>
+  <message><source>None</source>
+    <translation>无</translation></message>
+  <message><source>Production</source>
+    <translation>生产环境</translation></message>
+  <message><source>Remote</source>
+    <translation>远程</translation></message>
+  <message><source>Samsa cannot make a secure connection to it.</source>
+    <translation>Samsa 无法与该集群建立安全连接。</translation></message>
+  <message><source>Samsa is connecting to it.</source>
+    <translation>Samsa 正在连接该集群。</translation></message>
+  <message><source>Samsa is still checking, and has found no problem so far.</source>
+    <translation>Samsa 仍在检查，目前未发现问题。</translation></message>
+  <message><source>Start</source>
+    <translation>启动</translation></message>
+  <message><source>This computer</source>
+    <translation>本机</translation></message>
+  <message><source>Topics may be hidden from this login.</source>
+    <translation>此登录身份可能看不到某些主题。</translation></message>
+  <message><source>Try again</source>
+    <translation>重试</translation></message>
+  <message><source>Unlock the vault…</source>
+    <translation>解锁保险库…</translation></message>
 </context>
 <context>
   <name>ClusterHealth</name>
@@ -5951,6 +5818,10 @@
     <translation>%1 的读取速率为 %2，而生产者的写入速率为 %3。此前一直跟得上，因此这可能只是暂时的波峰。</translation></message>
   <message><source>%1: %2</source><comment>a partition and its verdict</comment>
     <translation>%1：%2</translation></message>
+  <message><source>A change that another client made %1 may be the cause.</source>
+    <translation>原因可能是其他客户端%1所做的变更。</translation></message>
+  <message><source>A change that was made with Samsa %1 may be the cause.</source>
+    <translation>原因可能是%1通过 Samsa 所做的变更。</translation></message>
   <message><source>A consumer joins but makes no progress in %1.</source>
     <translation>有消费者加入，但在 %1 中毫无进展。</translation></message>
   <message><source>A consumer that crashes as soon as it joins would look the same.</source>
@@ -5969,6 +5840,8 @@
     <translation>静态成员在会话超时前会一直保留其分区。</translation></message>
   <message><source>Abort the hanging transaction.</source>
     <translation>请中止悬挂的事务。</translation></message>
+  <message numerus="yes"><source>About %Ln message(s) were deleted before the group read them.</source>
+    <translation><numerusform>约 %Ln 条消息在该组读取之前已被删除。</numerusform></translation></message>
   <message><source>Add a fifth consumer.</source>
     <translation>请添加第五个消费者。</translation></message>
   <message><source>Add a fourth consumer.</source>
@@ -6217,6 +6090,8 @@
     <translation>该组卡在 %1。</translation></message>
   <message><source>The group is stuck in a rebalance.</source>
     <translation>该组卡在再均衡中。</translation></message>
+  <message><source>The group is too slow, and is losing messages.</source>
+    <translation>该组速度太慢，正在丢失消息。</translation></message>
   <message><source>The group keeps rebalancing.</source>
     <translation>该组在反复再均衡。</translation></message>
   <message><source>The group keeps rereading the same messages in %1.</source>
@@ -6283,6 +6158,8 @@
     <translation>偏移量已有 %1 没有变化。同一成员仍在处理其他分区，这可能就是原因。</translation></message>
   <message><source>The oldest uncommitted message is at offset %1 of %2.</source>
     <translation>最早的未提交消息位于 %2 的偏移量 %1。</translation></message>
+  <message><source>The oldest unread message is %1 old.</source>
+    <translation>最早的未读消息距今 %1。</translation></message>
   <message><source>The other members commit regularly, but Samsa has not yet seen this one do so.</source>
     <translation>其他成员都在定期提交，但 Samsa 尚未观察到此成员提交。</translation></message>
   <message><source>The others have less to read, so their speed is not known.</source>
@@ -6303,6 +6180,8 @@
     <translation>此前的读取速率为 %1，可见有某种因素拖慢了它们。</translation></message>
   <message><source>This is not urgent.</source>
     <translation>无需紧急处理。</translation></message>
+  <message><source>Undo that change if it was a mistake.</source>
+    <translation>如果该变更是误操作，请撤销。</translation></message>
   <message><source>Unread messages in %1 are past the retention limit.</source>
     <translation>%1 中的未读消息已超出保留限制。</translation></message>
   <message numerus="yes"><source>Up to %Ln message(s) were deleted before the group read them.</source>
@@ -6327,6 +6206,8 @@
     <translation>已删除</translation></message>
   <message><source>diagnose group %1</source>
     <translation>诊断组 %1</translation></message>
+  <message><source>expired unread</source>
+    <translation>未读即过期</translation></message>
   <message><source>falling behind</source>
     <translation>越落越远</translation></message>
   <message><source>going in circles</source>
@@ -6339,18 +6220,20 @@
     <translation>热点分区</translation></message>
   <message><source>in %1 or more</source>
     <translation>至少 %1 后</translation></message>
+  <message><source>in %1 to %2</source>
+    <translation>%1 至 %2 后</translation></message>
   <message><source>in about %1</source>
     <translation>约 %1 后</translation></message>
   <message><source>keeping up</source>
     <translation>跟得上</translation></message>
   <message><source>may be throttled</source>
     <translation>可能被限流</translation></message>
-  <message><source>messages expired</source>
-    <translation>消息已过期</translation></message>
   <message><source>more traffic</source>
     <translation>流量增加</translation></message>
   <message><source>no member</source>
     <translation>无成员</translation></message>
+  <message><source>no offsets</source>
+    <translation>无偏移量</translation></message>
   <message><source>not being read</source>
     <translation>无人读取</translation></message>
   <message><source>not known yet</source>
@@ -6363,12 +6246,18 @@
     <translation>剩一条消息</translation></message>
   <message><source>open transaction</source>
     <translation>事务未结束</translation></message>
+  <message><source>past the end</source>
+    <translation>超出末尾</translation></message>
   <message><source>read periodically</source>
     <translation>定期读取</translation></message>
   <message><source>reading again</source>
     <translation>正在重读</translation></message>
   <message><source>rebalancing</source>
     <translation>再均衡中</translation></message>
+  <message><source>recovering</source>
+    <translation>恢复中</translation></message>
+  <message><source>replay</source>
+    <translation>重放</translation></message>
   <message><source>rising in a wave</source>
     <translation>因波峰落后</translation></message>
   <message><source>slow member</source>
@@ -8413,32 +8302,20 @@
     <translation>%1 个组重新可见</translation></message>
   <message><source>%1 more</source>
     <translation>另外 %1 个</translation></message>
-  <message><source>%1 now has %2, up from %3</source>
-    <translation>%1 现有 %2，原为 %3</translation></message>
-  <message><source>%1 topics created</source>
-    <translation>已创建 %1 个主题</translation></message>
-  <message><source>%1 topics deleted</source>
-    <translation>已删除 %1 个主题</translation></message>
   <message><source>%1 topics no longer visible</source>
     <translation>%1 个主题不再可见</translation></message>
   <message><source>%1 topics visible again</source>
     <translation>%1 个主题重新可见</translation></message>
-  <message><source>%1, %2, %3</source>
-    <translation>%1，%2，%3</translation></message>
   <message numerus="yes"><source>%1, %n member(s)</source>
     <translation><numerusform>%1，%n 个成员</numerusform></translation></message>
   <message numerus="yes"><source>%Ln partition(s) under min ISR</source>
     <translation><numerusform>%Ln 个分区低于最小 ISR</numerusform></translation></message>
   <message numerus="yes"><source>%n leader(s) moved</source>
     <translation><numerusform>%n 个 Leader 已切换</numerusform></translation></message>
-  <message numerus="yes"><source>%n partition(s)</source>
-    <translation><numerusform>%n 个分区</numerusform></translation></message>
   <message numerus="yes"><source>%n partition(s) have a leader again</source>
     <translation><numerusform>%n 个分区重新有了 Leader</numerusform></translation></message>
   <message numerus="yes"><source>%n partition(s) without a leader</source>
     <translation><numerusform>%n 个分区没有 Leader</numerusform></translation></message>
-  <message numerus="yes"><source>%n replica(s)</source>
-    <translation><numerusform>%n 个副本</numerusform></translation></message>
   <message><source>broker %1</source>
     <translation>Broker %1</translation></message>
   <message><source>broker %1 back in sync</source>
@@ -8477,10 +8354,6 @@
     <translation>无仲裁</translation></message>
   <message><source>node %1 leads</source>
     <translation>节点 %1 为 Leader</translation></message>
-  <message><source>partitions added</source>
-    <translation>已添加分区</translation></message>
-  <message><source>partitions added to %1 topics</source>
-    <translation>已为 %1 个主题添加分区</translation></message>
   <message><source>quorum leader moved</source>
     <translation>仲裁 Leader 已切换</translation></message>
   <message><source>registered at %1</source>
@@ -8493,8 +8366,6 @@
     <translation>集群仍列出该 Broker，地址为 %1</translation></message>
   <message><source>the quorum is back</source>
     <translation>仲裁已恢复</translation></message>
-  <message><source>topic created</source>
-    <translation>主题已创建</translation></message>
   <message><source>writes with acks=all are refused: %1</source>
     <translation>acks=all 的写入被拒绝：%1</translation></message>
 </context>
@@ -8689,8 +8560,6 @@
 </context>
 <context>
   <name>FindAnything</name>
-  <message><source>%1 · production</source>
-    <translation>%1 · 生产环境</translation></message>
   <message><source>Group</source>
     <translation>组</translation></message>
   <message><source>Topic</source>
@@ -8720,30 +8589,18 @@
     <translation>%1 已失败</translation></message>
   <message><source>%1 has failed tasks</source>
     <translation>%1 有多个失败的任务</translation></message>
-  <message><source>%1 has gone silent</source>
-    <translation>%1 已断流</translation></message>
-  <message><source>%1 has missed messages</source>
-    <translation>%1 漏读了消息</translation></message>
   <message><source>%1 has offline partitions</source>
     <translation>%1 有离线分区</translation></message>
   <message><source>%1 has partitions whose leader does not answer</source>
     <translation>%1 有分区的 Leader 无响应</translation></message>
   <message><source>%1 has received dead letters</source>
     <translation>%1 收到过死信</translation></message>
-  <message><source>%1 has stalled</source>
-    <translation>%1 已停滞</translation></message>
-  <message><source>%1 has stopped</source>
-    <translation>%1 已停止</translation></message>
   <message><source>%1 holds dead letters</source>
     <translation>%1 中有死信</translation></message>
-  <message><source>%1 is falling behind</source>
-    <translation>%1 正越来越落后</translation></message>
   <message><source>%1 is not responding</source>
     <translation>%1 无响应</translation></message>
   <message><source>%1 is not running</source>
     <translation>%1 未运行</translation></message>
-  <message><source>%1 keeps rebalancing</source>
-    <translation>%1 在反复再均衡</translation></message>
   <message numerus="yes"><source>%1 reader(s) and writer(s)</source>
     <translation><numerusform>%1 个读取方和写入方</numerusform></translation></message>
   <message><source>%1 refuses writes</source>
@@ -8754,8 +8611,6 @@
     <translation>%1 Source</translation></message>
   <message numerus="yes"><source>%1 topic(s)</source>
     <translation><numerusform>%1 个主题</numerusform></translation></message>
-  <message numerus="yes"><source>%1, %n member(s)</source>
-    <translation><numerusform>%1，%n 个成员</numerusform></translation></message>
   <message numerus="yes"><source>%1, %n task(s)</source>
     <translation><numerusform>%1，%n 个任务</numerusform></translation></message>
   <message><source>%1, as of %2</source>
@@ -8764,6 +8619,8 @@
     <translation>%1，积压 %2</translation></message>
   <message><source>%1, lag unknown</source>
     <translation>%1，积压未知</translation></message>
+  <message><source>%1: %2</source>
+    <translation>%1：%2</translation></message>
   <message><source>%1: last read %2</source>
     <translation>%1：上次读取于 %2</translation></message>
   <message numerus="yes"><source>%n below min ISR</source>
@@ -8836,10 +8693,6 @@
     <translation>类别</translation></message>
   <message><source>Lag</source>
     <translation>积压</translation></message>
-  <message><source>Lag %1, growing</source>
-    <translation>积压 %1，增长中</translation></message>
-  <message><source>Lag %1, growing %2</source>
-    <translation>积压 %1，以 %2 增长</translation></message>
   <message><source>Last seen at %1</source>
     <translation>最后出现于 %1</translation></message>
   <message><source>Left out: %1.</source>
@@ -8900,8 +8753,6 @@
     <translation>自 %1 起有过写入或具有事务 ID 的生产者会显示名称。</translation></message>
   <message><source>Rate</source>
     <translation>速率</translation></message>
-  <message><source>Rewound, lag %1</source>
-    <translation>已回退，积压 %1</translation></message>
   <message><source>Severity</source>
     <translation>严重程度</translation></message>
   <message><source>Share group</source>
@@ -8912,14 +8763,10 @@
     <translation>只显示其上游或下游的内容。可包含 * 和 ?。</translation></message>
   <message><source>Show who writes and reads each topic</source>
     <translation>显示各主题的写入方和读取方</translation></message>
-  <message><source>Stalled, lag %1</source>
-    <translation>停滞，积压 %1</translation></message>
   <message><source>State unknown</source>
     <translation>状态未知</translation></message>
   <message><source>Status</source>
     <translation>状态</translation></message>
-  <message><source>Stopped, lag %1</source>
-    <translation>已停止，积压 %1</translation></message>
   <message><source>Streams application</source>
     <translation>Streams 应用</translation></message>
   <message><source>Streams group</source>
@@ -9198,8 +9045,6 @@
     <translation>%2 上的 %1</translation></message>
   <message><source>%1 read again</source>
     <translation>重新读取 %1</translation></message>
-  <message><source>%1 since %2</source>
-    <translation>%1（自 %2 起）</translation></message>
   <message><source>%1 skipped</source>
     <translation>跳过 %1</translation></message>
   <message><source>%1 still exists</source>
@@ -9420,8 +9265,6 @@
     <translation>该组可能在其他主题中还有偏移量，它们不会被重置。原因：%1。</translation></message>
   <message><source>The group rebalances. Messages that the member has read but not committed will be read again.</source>
     <translation>该组将再均衡。该成员已读取但未提交的消息会被再次读取。</translation></message>
-  <message><source>The group seems to be recovering.</source>
-    <translation>该组似乎正在恢复。</translation></message>
   <message><source>The group starts at the current end of this topic.</source>
     <translation>该组从此主题当前的末尾开始读取。</translation></message>
   <message><source>The group.</source>
@@ -9500,12 +9343,8 @@
     <translation>偏移量不能为负数；如需后退，请使用 --shift-by</translation></message>
   <message><source>archived</source>
     <translation>已归档</translation></message>
-  <message><source>behind</source>
-    <translation>落后</translation></message>
   <message><source>broker %1</source>
     <translation>Broker %1</translation></message>
-  <message><source>caught up</source>
-    <translation>已追上</translation></message>
   <message><source>choose exactly one of %1</source>
     <translation>请从 %1 中选择且只选择一个</translation></message>
   <message><source>committing</source>
@@ -9540,8 +9379,6 @@
     <translation>第 %1 行为 %2 重复指定了偏移量</translation></message>
   <message><source>line %1 is not TOPIC,PARTITION,OFFSET with plain digits, such as orders,0,1200</source>
     <translation>第 %1 行不符合使用纯数字的 TOPIC,PARTITION,OFFSET 格式，例如 orders,0,1200</translation></message>
-  <message><source>no offsets</source>
-    <translation>无偏移量</translation></message>
   <message><source>none of the offsets is in %1</source>
     <translation>这些偏移量都不属于 %1</translation></message>
   <message><source>none skipped or read again</source>
@@ -9556,8 +9393,6 @@
     <translation>再均衡中</translation></message>
   <message><source>remove a member from %1</source>
     <translation>从 %1 中移除成员</translation></message>
-  <message><source>replay</source>
-    <translation>重放</translation></message>
   <message><source>reset offsets</source>
     <translation>重置偏移量</translation></message>
   <message><source>reset offsets of %1</source>
@@ -9613,12 +9448,10 @@
 </context>
 <context>
   <name>GroupsPage</name>
-  <message><source>%L1 stalled</source>
-    <translation>%L1 个停滞</translation></message>
-  <message><source>%L1 stopped</source>
-    <translation>%L1 个已停止</translation></message>
-  <message numerus="yes"><source>%Ln behind</source>
-    <translation><numerusform>%Ln 个落后</numerusform></translation></message>
+  <message><source>%L1 %2</source>
+    <translation>%L1 个%2</translation></message>
+  <message numerus="yes"><source>%Ln problem(s)</source>
+    <translation><numerusform>%Ln 个问题</numerusform></translation></message>
 </context>
 <context>
   <name>HealthEvidence</name>
@@ -9660,6 +9493,185 @@
     <translation>已暂停</translation></message>
   <message><source>running</source>
     <translation>运行中</translation></message>
+</context>
+<context>
+  <name>Inventory</name>
+  <message><source>%1 of %2</source>
+    <translation>%2 的 %1</translation></message>
+  <message><source>%1 of %2 is no longer set.</source>
+    <translation>%2 的 %1 已取消设置。</translation></message>
+  <message><source>%1 of %2 was changed.</source>
+    <translation>%2 的 %1 已更改。</translation></message>
+  <message><source>%1 of %2 was set to %3.</source>
+    <translation>%2 的 %1 已设为 %3。</translation></message>
+  <message><source>%1 of %2 went from %3 to %4.</source>
+    <translation>%2 的 %1 已从 %3 改为 %4。</translation></message>
+  <message><source>%1 was changed</source>
+    <translation> %1 被更改</translation></message>
+  <message><source>%1 was created</source>
+    <translation> %1 被创建</translation></message>
+  <message><source>%1 was deleted</source>
+    <translation> %1 被删除</translation></message>
+  <message><source>%1 was deleted and created again</source>
+    <translation> %1 被删除并重新创建</translation></message>
+  <message><source>%1 went from %2 to %3 partitions.</source>
+    <translation>%1 的分区数已从 %2 增至 %3。</translation></message>
+  <message numerus="yes"><source>%Ln ACL(s) were added for %1.</source>
+    <translation><numerusform>已为 %1 添加 %Ln 条 ACL。</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln ACL(s) were removed from %1.</source>
+    <translation><numerusform>已移除 %1 的 %Ln 条 ACL。</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln setting(s) of %1 were changed.</source>
+    <translation><numerusform>%1 的 %Ln 项配置已更改。</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln topic(s)</source>
+    <translation><numerusform>%Ln 个主题</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln topic(s) got more partitions: %1.</source>
+    <translation><numerusform>%Ln 个主题增加了分区：%1。</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln topic(s) were created: %1.</source>
+    <translation><numerusform>已创建 %Ln 个主题：%1。</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln topic(s) were deleted and created again: %1.</source>
+    <translation><numerusform>%Ln 个主题已被删除并重新创建：%1。</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln topic(s) were deleted: %1.</source>
+    <translation><numerusform>已删除 %Ln 个主题：%1。</numerusform></translation></message>
+  <message><source>ACL added</source>
+    <translation>已添加 ACL</translation></message>
+  <message><source>ACL removed</source>
+    <translation>已移除 ACL</translation></message>
+  <message><source>After</source>
+    <translation>更改后</translation></message>
+  <message><source>An ACL was added: %1.</source>
+    <translation>已添加一条 ACL：%1。</translation></message>
+  <message><source>An ACL was removed: %1.</source>
+    <translation>已移除一条 ACL：%1。</translation></message>
+  <message><source>Audit entry</source>
+    <translation>审计条目</translation></message>
+  <message><source>Before</source>
+    <translation>更改前</translation></message>
+  <message><source>By</source>
+    <translation>操作方</translation></message>
+  <message><source>Change</source>
+    <translation>变更</translation></message>
+  <message><source>Changed</source>
+    <translation>已更改</translation></message>
+  <message><source>Changes</source>
+    <translation>变更</translation></message>
+  <message><source>Created</source>
+    <translation>已创建</translation></message>
+  <message><source>Deleted</source>
+    <translation>已删除</translation></message>
+  <message><source>ID</source>
+    <translation>ID</translation></message>
+  <message><source>It compares the cluster with what Samsa last saw, in the window, in samsa watch or with this command. Each change was made between two times.</source>
+    <translation>将集群与 Samsa 上次在窗口、samsa watch 或此命令中看到的状态进行比较。每项变更都发生在两个时间点之间。</translation></message>
+  <message><source>Items</source>
+    <translation>条目</translation></message>
+  <message><source>Kafka cannot remove partitions</source>
+    <translation>Kafka 无法移除分区</translation></message>
+  <message><source>Kind</source>
+    <translation>类型</translation></message>
+  <message><source>List changes to topics, settings, ACLs and quotas, whoever made them</source>
+    <translation>列出主题、配置、ACL 和配额的变更，无论由谁做出</translation></message>
+  <message><source>Messages that have been deleted in the meantime will not return.</source>
+    <translation>在此期间已删除的消息不会恢复。</translation></message>
+  <message><source>Only changes from this time on, such as 2h or 2026-11-26.</source>
+    <translation>仅限此时间之后的变更，例如 2h 或 2026-11-26。</translation></message>
+  <message><source>Partitions added</source>
+    <translation>已添加分区</translation></message>
+  <message><source>Quota changed</source>
+    <translation>已更改配额</translation></message>
+  <message><source>Samsa</source>
+    <translation>Samsa</translation></message>
+  <message><source>Samsa has seen no change in this period.</source>
+    <translation>Samsa 在此时间段内未发现变更。</translation></message>
+  <message><source>Samsa made this change, so undo entry %1 of the audit log instead</source>
+    <translation>此变更由 Samsa 做出，请改为撤销审计日志的条目 %1</translation></message>
+  <message><source>Setting changed</source>
+    <translation>已更改配置</translation></message>
+  <message><source>Take back a change that another client has made</source>
+    <translation>撤销其他客户端所做的变更</translation></message>
+  <message><source>The change was made %1 %2.</source><comment>by whom, and when</comment>
+    <translation>此变更%1%2做出。</translation></message>
+  <message><source>The change's ID, from samsa state changes.</source>
+    <translation>变更的 ID，来自 samsa state changes。</translation></message>
+  <message><source>The deleted messages and committed offsets will not return.</source>
+    <translation>已删除的消息和已提交的偏移量不会恢复。</translation></message>
+  <message><source>The topic %1 was created.</source>
+    <translation>主题 %1 已创建。</translation></message>
+  <message><source>The topic %1 was deleted and created again.</source>
+    <translation>主题 %1 已被删除并重新创建。</translation></message>
+  <message><source>The topic %1 was deleted.</source>
+    <translation>主题 %1 已删除。</translation></message>
+  <message><source>These stay as they are, because they have been changed again or their old value is a secret: %1.</source>
+    <translation>以下各项保持不变，因为它们已被再次更改，或其旧值是机密：%1。</translation></message>
+  <message><source>Topic created</source>
+    <translation>已创建主题</translation></message>
+  <message><source>Topic deleted</source>
+    <translation>已删除主题</translation></message>
+  <message><source>Topic recreated</source>
+    <translation>已重新创建主题</translation></message>
+  <message><source>Undo</source>
+    <translation>撤销</translation></message>
+  <message><source>Undo another client's change</source>
+    <translation>撤销其他客户端的变更</translation></message>
+  <message><source>Undo: %1</source>
+    <translation>撤销：%1</translation></message>
+  <message><source>Watched</source>
+    <translation>观察所得</translation></message>
+  <message><source>What has been changed again since stays as it is. Deleted messages do not return.</source>
+    <translation>此后再次更改的内容保持不变。已删除的消息不会恢复。</translation></message>
+  <message><source>a quota was changed</source>
+    <translation>一项配额被更改</translation></message>
+  <message><source>an ACL was added</source>
+    <translation>一条 ACL 被添加</translation></message>
+  <message><source>an ACL was removed</source>
+    <translation>一条 ACL 被移除</translation></message>
+  <message><source>another client</source>
+    <translation>其他客户端</translation></message>
+  <message><source>another cluster now answers at this address</source>
+    <translation>此地址现在由另一个集群响应</translation></message>
+  <message><source>at %1</source>
+    <translation>在 %1 时</translation></message>
+  <message><source>between %1 and %2</source>
+    <translation>在 %1 至 %2 之间</translation></message>
+  <message><source>by Samsa</source>
+    <translation>由 Samsa </translation></message>
+  <message><source>by another client</source>
+    <translation>由其他客户端</translation></message>
+  <message><source>no broker is up</source>
+    <translation>没有在线的 Broker</translation></message>
+  <message><source>no limit</source>
+    <translation>无限制</translation></message>
+  <message><source>partitions were added to %1</source>
+    <translation> %1 增加了分区</translation></message>
+  <message><source>present</source>
+    <translation>存在</translation></message>
+  <message><source>the ACLs could not be read (%1)</source>
+    <translation>无法读取 ACL（%1）</translation></message>
+  <message><source>the brokers do not agree on a recent change yet</source>
+    <translation>各 Broker 对最近的一项变更尚未达成一致</translation></message>
+  <message><source>the cluster could not be read (%1)</source>
+    <translation>无法读取集群（%1）</translation></message>
+  <message><source>the default</source>
+    <translation>默认值</translation></message>
+  <message><source>the messages of the old topic are gone</source>
+    <translation>旧主题的消息已不存在</translation></message>
+  <message><source>the old value is a secret, which Samsa does not keep</source>
+    <translation>旧值是机密，Samsa 不会保存</translation></message>
+  <message><source>the quotas could not be read (%1)</source>
+    <translation>无法读取配额（%1）</translation></message>
+  <message><source>the settings of a broker could not be read (%1)</source>
+    <translation>无法读取某个 Broker 的配置（%1）</translation></message>
+  <message><source>the settings of some topics could not be read (%1)</source>
+    <translation>无法读取部分主题的配置（%1）</translation></message>
+  <message><source>the undo has not been planned</source>
+    <translation>尚未生成撤销计划</translation></message>
+  <message><source>this cluster has no such change</source>
+    <translation>此集群没有这项变更</translation></message>
+  <message><source>this has been changed again since: %1</source>
+    <translation>此后已被再次更改：%1</translation></message>
+  <message><source>this is Samsa's first look at the cluster, so it has nothing to compare with</source>
+    <translation>这是 Samsa 首次查看该集群，因此没有可比较的内容</translation></message>
+  <message><source>undo change %1</source>
+    <translation>撤销变更 %1</translation></message>
 </context>
 <context>
   <name>JsonNode</name>
@@ -10722,6 +10734,8 @@
     <translation>无法读取该组的成员</translation></message>
   <message><source>the offsets of %1 were counted, but not its messages</source>
     <translation>统计了 %1 的偏移量，但未统计其消息</translation></message>
+  <message><source>the oldest unread message may have arrived much later than its timestamp says</source>
+    <translation>最早的未读消息的到达时间可能远晚于其时间戳</translation></message>
   <message><source>the timestamp of the oldest unread message is not known</source>
     <translation>最早的未读消息的时间戳未知</translation></message>
   <message><source>the topic %1 is not visible to this login, or does not exist</source>
@@ -13097,268 +13111,66 @@
   <name>Overview</name>
   <message><source>%1 %2</source>
     <translation>%2%1</translation></message>
-  <message><source>%1 It looks fine now, and Samsa is checking that it stays that way.</source>
-    <translation>%1目前看来已正常，Samsa 正在确认能否保持。</translation></message>
-  <message><source>%1 It usually gets about %2.</source>
-    <translation>%1通常的写入速率约为 %2。</translation></message>
-  <message><source>%1 Samsa last saw this at %2.</source>
-    <translation>%1Samsa 最近一次发现此情况是在 %2。</translation></message>
-  <message numerus="yes"><source>%1 There are %Ln more problem(s) of this kind.</source>
-    <translation><numerusform>%1还有 %Ln 个同类问题。</numerusform></translation></message>
-  <message><source>%1 alerts are firing, among them %2.</source>
-    <translation>%1 个告警正在触发，其中包括 %2。</translation></message>
-  <message><source>%1 behind</source>
-    <translation>%1 个落后</translation></message>
-  <message><source>%1 busy topics have gone silent, and %2 is usually the busiest.</source>
-    <translation>%1 个繁忙的主题已断流，其中 %2 通常最繁忙。</translation></message>
-  <message><source>%1 connectors have failed or have failed tasks, among them %2.</source>
-    <translation>%1 个连接器已失败或有失败的任务，其中包括 %2。</translation></message>
-  <message><source>%1 dead-letter topics hold messages, and %2 has the most: %3.</source>
-    <translation>%1 个死信主题中有消息，其中 %2 最多：%3。</translation></message>
-  <message><source>%1 down</source>
-    <translation>%1 个宕机</translation></message>
-  <message><source>%1 failed</source>
-    <translation>%1 个失败</translation></message>
-  <message><source>%1 groups are falling behind, and %2 is furthest behind.</source>
-    <translation>%1 个组越落越远，其中 %2 落后最多。</translation></message>
-  <message><source>%1 groups are stalled, and %2 is furthest behind.</source>
-    <translation>%1 个组已停滞，其中 %2 落后最多。</translation></message>
-  <message><source>%1 groups have stopped reading, and %2 is furthest behind.</source>
-    <translation>%1 个组已停止读取，其中 %2 落后最多。</translation></message>
-  <message><source>%1 groups keep rebalancing, and %2 is furthest behind.</source>
-    <translation>%1 个组在反复再均衡，其中 %2 落后最多。</translation></message>
-  <message numerus="yes"><source>%1 holds %2 dead letter(s) that are still to be sent again.</source>
-    <translation><numerusform>%1 中有 %2 条死信尚待重新发送。</numerusform></translation></message>
   <message><source>%1 just now</source>
     <translation>刚刚%1</translation></message>
-  <message numerus="yes"><source>%1 message(s) of %2 failed in %3 and are still to be sent again.</source>
-    <translation><numerusform>%2 的 %1 条消息在 %3 中处理失败，尚待重新发送。</numerusform></translation></message>
   <message><source>%1 of %2 up.</source>
     <translation>%1 个在线，共 %2 个。</translation></message>
-  <message numerus="yes"><source>%1 partition(s)</source>
-    <translation><numerusform>%1 个分区</numerusform></translation></message>
-  <message><source>%1 paused</source>
-    <translation>%1 个已暂停</translation></message>
-  <message><source>%1 rebalancing</source>
-    <translation>%1 个再均衡中</translation></message>
-  <message><source>%1 silent</source>
-    <translation>%1 个断流</translation></message>
-  <message><source>%1 stalled</source>
-    <translation>%1 个停滞</translation></message>
-  <message><source>%1 stopped</source>
-    <translation>%1 个已停止</translation></message>
-  <message><source>%1 with losses</source>
-    <translation>%1 个丢失数据</translation></message>
-  <message><source>%1: %2</source>
-    <translation>%1：%2</translation></message>
   <message numerus="yes"><source>%1; %Ln problem(s)</source>
     <translation><numerusform>%1；%Ln 个问题</numerusform></translation></message>
-  <message numerus="yes"><source>%Ln alert(s)</source>
-    <translation><numerusform>%Ln 个告警</numerusform></translation></message>
-  <message numerus="yes"><source>%Ln backup(s)</source>
-    <translation><numerusform>%Ln 个备份</numerusform></translation></message>
-  <message numerus="yes"><source>%Ln consumer group(s)</source>
-    <translation><numerusform>%Ln 个消费者组</numerusform></translation></message>
-  <message numerus="yes"><source>%Ln problem(s) came and went in this period.</source>
-    <translation><numerusform>此时间段内有 %Ln 个问题出现后又消失。</numerusform></translation></message>
-  <message><source>A backup is overdue: %1.</source>
-    <translation>有备份已逾期：%1。</translation></message>
-  <message><source>Alert</source>
-    <translation>告警</translation></message>
   <message><source>All %1 are up, and every replica is in sync.</source>
     <translation>全部 %1 个均在线，所有副本均已同步。</translation></message>
-  <message><source>Backup</source>
-    <translation>备份</translation></message>
-  <message><source>Backup overdue</source>
-    <translation>备份逾期</translation></message>
   <message><source>Broker</source>
     <translation>Broker</translation></message>
-  <message><source>Broker %1 is down, but every partition has a leader.</source>
-    <translation>Broker %1 已宕机，但每个分区都有 Leader。</translation></message>
-  <message><source>Broker %1 is down.</source>
-    <translation>Broker %1 已宕机。</translation></message>
-  <message><source>Broker %1 is not responding.</source>
-    <translation>Broker %1 没有响应。</translation></message>
-  <message><source>Broker %1 is paused.</source>
-    <translation>Broker %1 已暂停。</translation></message>
-  <message><source>Broker %1 reports lost messages: %2</source>
-    <translation>Broker %1 报告消息丢失：%2</translation></message>
-  <message><source>Broker down</source>
-    <translation>Broker 宕机</translation></message>
-  <message><source>Brokers %1 are down, but every partition has a leader.</source>
-    <translation>Broker %1 已宕机，但每个分区都有 Leader。</translation></message>
-  <message><source>Brokers %1 are down.</source>
-    <translation>Broker %1 已宕机。</translation></message>
-  <message><source>Brokers %1 are not responding.</source>
-    <translation>Broker %1 没有响应。</translation></message>
-  <message><source>Brokers %1 are paused.</source>
-    <translation>Broker %1 已暂停。</translation></message>
   <message><source>Close</source>
     <translation>关闭</translation></message>
   <message><source>Collecting data…</source>
     <translation>正在收集数据…</translation></message>
-  <message><source>Connector failed</source>
-    <translation>连接器失败</translation></message>
   <message><source>Copy</source>
     <translation>复制</translation></message>
-  <message><source>Dead letters</source>
-    <translation>死信</translation></message>
-  <message><source>Each is muted until it changes.</source>
-    <translation>每个问题都将屏蔽至其发生变化。</translation></message>
   <message><source>From</source>
     <translation>从</translation></message>
-  <message><source>It is muted until %1.</source>
-    <translation>已屏蔽至 %1。</translation></message>
-  <message><source>It is muted until it changes.</source>
-    <translation>已屏蔽至其发生变化。</translation></message>
+  <message><source>It began and ended earlier, while Samsa was not watching.</source>
+    <translation>该问题在更早之前开始并结束，当时 Samsa 未在观察。</translation></message>
+  <message><source>It began earlier, while Samsa was not watching.</source>
+    <translation>该问题开始得更早，当时 Samsa 未在观察。</translation></message>
+  <message><source>It ended earlier, while Samsa was not watching.</source>
+    <translation>该问题结束得更早，当时 Samsa 未在观察。</translation></message>
   <message><source>It was already running when Samsa connected. Kafka does not report its start time.</source>
     <translation>Samsa 连接时它已在运行。Kafka 不报告其启动时间。</translation></message>
-  <message><source>Kafka Connect could not be read, so connectors may have failed unnoticed.</source>
-    <translation>无法读取 Kafka Connect，因此可能有连接器已失败而未被发现。</translation></message>
-  <message><source>Messages expired before %1 groups read them, and %2 lost the most.</source>
-    <translation>%1 个组有消息未读即过期，其中 %2 丢失最多。</translation></message>
-  <message><source>Messages lost</source>
-    <translation>消息丢失</translation></message>
   <message><source>Needs attention</source>
     <translation>需要关注</translation></message>
-  <message><source>No answer</source>
-    <translation>无响应</translation></message>
   <message><source>No consumer groups are known, but %1.</source>
     <translation>没有已知的消费者组，但%1。</translation></message>
   <message><source>No consumer groups are visible to this login.</source>
     <translation>此登录身份看不到任何消费者组。</translation></message>
   <message><source>No consumer groups in this cluster.</source>
     <translation>此集群中没有消费者组。</translation></message>
-  <message><source>No problem ended in this period.</source>
-    <translation>此时间段内没有已结束的问题。</translation></message>
-  <message><source>No problem has ended since Samsa started watching at %1.</source>
-    <translation>自 Samsa 于 %1 开始观察以来，还没有已结束的问题。</translation></message>
-  <message numerus="yes"><source>No problems in the last %n day(s).</source>
-    <translation><numerusform>最近 %n 天没有问题。</numerusform></translation></message>
-  <message numerus="yes"><source>No problems in the last %n hour(s).</source>
-    <translation><numerusform>最近 %n 小时没有问题。</numerusform></translation></message>
-  <message numerus="yes"><source>No problems in the last %n minute(s).</source>
-    <translation><numerusform>最近 %n 分钟没有问题。</numerusform></translation></message>
-  <message><source>No problems in the last hour.</source>
-    <translation>最近 1 小时没有问题。</translation></message>
-  <message><source>No problems in this period.</source>
-    <translation>此时间段内没有问题。</translation></message>
-  <message><source>No problems since Samsa started watching at %1.</source>
-    <translation>自 Samsa 于 %1 开始观察以来，没有出现问题。</translation></message>
-  <message><source>No quorum</source>
-    <translation>无仲裁</translation></message>
   <message><source>No topics are visible to this login.</source>
     <translation>此登录身份看不到任何主题。</translation></message>
   <message><source>No traffic at the moment.</source>
     <translation>当前没有流量。</translation></message>
-  <message numerus="yes"><source>Nobody can read or write %1 partition(s), because no leader answers.</source>
-    <translation><numerusform>%1 个分区无法读写，因为没有 Leader 响应。</numerusform></translation></message>
-  <message><source>Not responding</source>
-    <translation>无响应</translation></message>
-  <message><source>Offline</source>
-    <translation>离线</translation></message>
   <message><source>Only internal topics have traffic at the moment.</source>
     <translation>目前只有内部主题有流量。</translation></message>
-  <message><source>Open dead letters</source>
-    <translation>打开死信</translation></message>
-  <message><source>Open the lab</source>
-    <translation>打开实验室</translation></message>
-  <message><source>Paused</source>
-    <translation>已暂停</translation></message>
-  <message><source>Problems from other times are listed only for the groups in the chart.</source>
-    <translation>其他时段的问题仅针对图表中的组列出。</translation></message>
-  <message numerus="yes"><source>Producers with acks=all cannot write to %1 partition(s), because too few replicas are in sync.</source>
-    <translation><numerusform>使用 acks=all 的生产者无法写入 %1 个分区，因为已同步的副本太少。</numerusform></translation></message>
   <message><source>Production, needs attention</source>
     <translation>生产环境，需要关注</translation></message>
-  <message><source>Recovering</source>
-    <translation>恢复中</translation></message>
-  <message><source>Registry down</source>
-    <translation>Registry 宕机</translation></message>
-  <message numerus="yes"><source>Replicas are out of sync in %1 partition(s).</source>
-    <translation><numerusform>%1 个分区中有副本未同步。</numerusform></translation></message>
-  <message><source>Resume broker %1</source>
-    <translation>恢复 Broker %1</translation></message>
-  <message><source>Samsa did not watch all of it.</source>
-    <translation>Samsa 未全程观察。</translation></message>
-  <message><source>Samsa has been watching since %1.</source>
-    <translation>Samsa 从 %1 起一直在观察。</translation></message>
-  <message><source>Samsa has not seen enough commits</source>
-    <translation>Samsa 观察到的提交还不够多</translation></message>
-  <message><source>Samsa has not watched the cluster in this period.</source>
-    <translation>Samsa 在此时间段内未观察该集群。</translation></message>
   <message><source>Samsa has paused the cluster for a snapshot or a rewind.</source>
     <translation>Samsa 已暂停集群，以便创建快照或回退。</translation></message>
-  <message><source>Samsa watched for only %1 of this period, and saw no problem end.</source>
-    <translation>Samsa 在此时间段内只观察了 %1，未发现有问题结束。</translation></message>
-  <message><source>See activity</source>
-    <translation>查看活动</translation></message>
-  <message><source>See the error</source>
-    <translation>查看错误</translation></message>
-  <message><source>See why</source>
-    <translation>查看原因</translation></message>
-  <message><source>Show alerts</source>
-    <translation>显示告警</translation></message>
-  <message><source>Show backups</source>
-    <translation>显示备份</translation></message>
-  <message><source>Show brokers</source>
-    <translation>显示 Broker</translation></message>
-  <message><source>Show connectors</source>
-    <translation>显示连接器</translation></message>
-  <message><source>Show groups</source>
-    <translation>显示组</translation></message>
-  <message><source>Show schemas</source>
-    <translation>显示 Schema</translation></message>
-  <message><source>Show the log</source>
-    <translation>显示日志</translation></message>
-  <message><source>Show topics</source>
-    <translation>显示主题</translation></message>
-  <message><source>Start broker %1</source>
-    <translation>启动 Broker %1</translation></message>
+  <message><source>Samsa knows nothing about %1 of this period.</source>
+    <translation>Samsa 没有此时间段中 %1 的数据。</translation></message>
+  <message><source>Samsa knows nothing about this period.</source>
+    <translation>Samsa 没有此时间段的数据。</translation></message>
   <message><source>State</source>
     <translation>状态</translation></message>
-  <message><source>Task failed</source>
-    <translation>任务失败</translation></message>
-  <message><source>The alert %1 is firing: %2.</source>
-    <translation>告警 %1 正在触发：%2。</translation></message>
-  <message><source>The backup in %1 has damaged files.</source>
-    <translation>%1 中的备份有损坏的文件。</translation></message>
-  <message><source>The backup in %1 is missing.</source>
-    <translation>%1 中的备份不存在。</translation></message>
-  <message><source>The backups in %1 places have failed or are incomplete.</source>
-    <translation>%1 个位置的备份失败或不完整。</translation></message>
   <message><source>The broker is up, and every replica is in sync.</source>
     <translation>Broker 在线，所有副本均已同步。</translation></message>
-  <message><source>The cluster has no quorum and cannot elect leaders, because %1.</source>
-    <translation>集群没有形成仲裁，无法选举 Leader，原因：%1。</translation></message>
-  <message numerus="yes"><source>The cluster has no quorum, and cannot elect leaders until you start %n more broker(s).</source>
-    <translation><numerusform>集群没有形成仲裁，需再启动 %n 个 Broker 才能选举 Leader。</numerusform></translation></message>
-  <message><source>The cluster is being rewound.</source>
-    <translation>集群正在回退。</translation></message>
-  <message><source>The cluster is not responding, so what you see may be out of date.</source>
-    <translation>集群没有响应，因此显示的内容可能已过时。</translation></message>
-  <message><source>The cluster is paused while Samsa takes a snapshot.</source>
-    <translation>Samsa 正在创建快照，集群已暂停。</translation></message>
-  <message><source>The connector %1 has failed.</source>
-    <translation>连接器 %1 已失败。</translation></message>
-  <message><source>The connector %1 is running only %2 of its %3 tasks.</source>
-    <translation>连接器 %1 的 %3 个任务中只有 %2 个在运行。</translation></message>
-  <message><source>The first is unmuted at %1.</source>
-    <translation>最早的一个将于 %1 取消屏蔽。</translation></message>
-  <message><source>The last backup to %1 failed.</source>
-    <translation>上次备份到 %1 失败。</translation></message>
-  <message><source>The last backup to %1 has gaps.</source>
-    <translation>上次到 %1 的备份有缺漏。</translation></message>
+  <message><source>The change was made %1, while Samsa was not watching.</source>
+    <translation>此变更%1做出，当时 Samsa 未在观察。</translation></message>
   <message><source>The log is empty.</source>
     <translation>日志为空。</translation></message>
   <message><source>The quorum is not checked because %1.</source>
     <translation>未检查仲裁，原因：%1。</translation></message>
-  <message><source>The schema registry is down and will restart automatically. Its log is in %1.</source>
-    <translation>Schema Registry 已宕机，将自动重启。其日志位于 %1。</translation></message>
   <message><source>The topics that this login can see have no traffic at the moment.</source>
     <translation>当前登录身份可见的主题目前没有流量。</translation></message>
-  <message><source>They are muted until %1.</source>
-    <translation>均已屏蔽至 %1。</translation></message>
   <message><source>This login cannot see the whole lag.</source>
     <translation>此登录身份看不到完整的积压。</translation></message>
   <message><source>To</source>
@@ -13367,26 +13179,8 @@
     <translation>分区 Leader 无响应时流量未知。</translation></message>
   <message><source>Traffic is unknown while there is no connection.</source>
     <translation>未连接时流量未知。</translation></message>
-  <message><source>Under min ISR</source>
-    <translation>低于最小 ISR</translation></message>
-  <message><source>Under-replicated</source>
-    <translation>副本不足</translation></message>
-  <message><source>alerts</source>
-    <translation>告警</translation></message>
-  <message><source>backup overdue</source>
-    <translation>备份逾期</translation></message>
-  <message><source>backups</source>
-    <translation>备份</translation></message>
-  <message><source>brokers</source>
-    <translation>Broker</translation></message>
-  <message><source>connectors</source>
-    <translation>连接器</translation></message>
-  <message><source>consumer groups</source>
-    <translation>消费者组</translation></message>
   <message><source>crashed</source>
     <translation>已崩溃</translation></message>
-  <message><source>dead letters</source>
-    <translation>死信</translation></message>
   <message><source>down</source>
     <translation>已宕机</translation></message>
   <message><source>down for %1</source>
@@ -13397,14 +13191,8 @@
     <translation>已强制终止</translation></message>
   <message numerus="yes"><source>leads %n partition(s)</source>
     <translation><numerusform>是 %n 个分区的 Leader</numerusform></translation></message>
-  <message><source>no answer</source>
-    <translation>无响应</translation></message>
-  <message><source>no quorum</source>
-    <translation>无仲裁</translation></message>
   <message><source>not responding</source>
     <translation>无响应</translation></message>
-  <message><source>partitions</source>
-    <translation>分区</translation></message>
   <message><source>paused</source>
     <translation>已暂停</translation></message>
   <message><source>paused for %1</source>
@@ -13421,8 +13209,6 @@
     <translation>Broker 没有响应</translation></message>
   <message><source>the cluster has no quorum</source>
     <translation>集群没有仲裁</translation></message>
-  <message><source>topics that this login cannot see</source>
-    <translation>当前登录身份不可见的主题</translation></message>
   <message><source>under 1 min</source>
     <translation>不到 1 分钟</translation></message>
   <message><source>unknown</source>
@@ -13438,6 +13224,13 @@
   <name>PageCommands</name>
   <message><source>Select a row, then right-click it and choose %1.</source>
     <translation>请选中一行，然后右键单击并选择“%1”。</translation></message>
+</context>
+<context>
+  <name>PartitionNames</name>
+  <message><source>%1 (partitions %2)</source>
+    <translation>%1（分区 %2）</translation></message>
+  <message><source>%1 and %2 more</source>
+    <translation>%1 及另外 %2 个</translation></message>
 </context>
 <context>
   <name>PartitionSample</name>
@@ -13602,6 +13395,56 @@
 </context>
 <context>
   <name>Problem</name>
+  <message numerus="yes"><source>%1 backup(s)</source>
+    <translation><numerusform>%1 个备份</numerusform></translation></message>
+  <message><source>%1 behind</source>
+    <translation>%1 个落后</translation></message>
+  <message><source>%1 brokers are down, among them broker %2.</source>
+    <translation>%1 个 Broker 已宕机，其中包括 Broker %2。</translation></message>
+  <message><source>%1 brokers have nearly full disks, and broker %2 has the fullest.</source>
+    <translation>%1 个 Broker 的磁盘将满，其中 Broker %2 的最满。</translation></message>
+  <message><source>%1 brokers report lost messages, among them broker %2.</source>
+    <translation>%1 个 Broker 报告消息丢失，其中包括 Broker %2。</translation></message>
+  <message><source>%1 busy topics have gone silent, and %2 is usually the busiest.</source>
+    <translation>%1 个繁忙的主题已断流，其中 %2 通常最繁忙。</translation></message>
+  <message><source>%1 certificates expire soon, among them %2.</source>
+    <translation>%1 个证书即将过期，其中包括 %2。</translation></message>
+  <message><source>%1 connectors have failed or have failed tasks, among them %2.</source>
+    <translation>%1 个连接器已失败或有失败的任务，其中包括 %2。</translation></message>
+  <message><source>%1 dead-letter topics hold messages, and %2 has the most.</source>
+    <translation>%1 个死信主题中有消息，其中 %2 最多。</translation></message>
+  <message><source>%1 down</source>
+    <translation>%1 个宕机</translation></message>
+  <message><source>%1 failed</source>
+    <translation>%1 个失败</translation></message>
+  <message><source>%1 groups are falling behind, and %2 is furthest behind.</source>
+    <translation>%1 个组越落越远，其中 %2 落后最多。</translation></message>
+  <message><source>%1 groups are stalled, and %2 is furthest behind.</source>
+    <translation>%1 个组已停滞，其中 %2 落后最多。</translation></message>
+  <message><source>%1 groups have stopped reading, and %2 is furthest behind.</source>
+    <translation>%1 个组已停止读取，其中 %2 落后最多。</translation></message>
+  <message><source>%1 groups keep rebalancing, and %2 does so most often.</source>
+    <translation>%1 个组在反复再均衡，其中 %2 最频繁。</translation></message>
+  <message numerus="yes"><source>%1 holds %2 dead letter(s) that are still to be sent again.</source>
+    <translation><numerusform>%1 中有 %2 条死信尚待重新发送。</numerusform></translation></message>
+  <message numerus="yes"><source>%1 message(s) of %2 failed in %3 and are still to be sent again.</source>
+    <translation><numerusform>%2 的 %1 条消息在 %3 中处理失败，尚待重新发送。</numerusform></translation></message>
+  <message><source>%1 nearly full</source>
+    <translation>%1 个将满</translation></message>
+  <message><source>%1 over limit</source>
+    <translation>%1 个超出阈值</translation></message>
+  <message numerus="yes"><source>%1 partition(s)</source>
+    <translation><numerusform>%1 个分区</numerusform></translation></message>
+  <message><source>%1 rebalancing</source>
+    <translation>%1 个再均衡中</translation></message>
+  <message><source>%1 silent</source>
+    <translation>%1 个断流</translation></message>
+  <message><source>%1 stalled</source>
+    <translation>%1 个停滞</translation></message>
+  <message><source>%1 stopped</source>
+    <translation>%1 个已停止</translation></message>
+  <message><source>%1 with losses</source>
+    <translation>%1 个丢失数据</translation></message>
   <message numerus="yes"><source>%Ln dead letter(s) waited in %1.</source>
     <translation><numerusform>%1 中曾有 %Ln 条死信等待处理。</numerusform></translation></message>
   <message numerus="yes"><source>%Ln partition(s) were offline.</source>
@@ -13610,26 +13453,66 @@
     <translation><numerusform>%Ln 个分区曾低于最小 ISR。</numerusform></translation></message>
   <message numerus="yes"><source>%Ln partition(s) were under-replicated.</source>
     <translation><numerusform>%Ln 个分区曾副本不足。</numerusform></translation></message>
+  <message><source>A disk of broker %1 is nearly full.</source>
+    <translation>Broker %1 的一个磁盘将满。</translation></message>
+  <message><source>A disk of broker %1 was nearly full.</source>
+    <translation>Broker %1 的一个磁盘曾接近写满。</translation></message>
   <message><source>Backup</source>
     <translation>备份</translation></message>
+  <message><source>Backup too old</source>
+    <translation>备份过旧</translation></message>
+  <message><source>Broker %1 is %2% full, with %3 free in %4.</source>
+    <translation>Broker %1 的磁盘已用 %2%，%4 中剩余 %3。</translation></message>
+  <message><source>Broker %1 is down, but every partition has a leader.</source>
+    <translation>Broker %1 已宕机，但每个分区都有 Leader。</translation></message>
   <message><source>Broker %1 is down.</source>
     <translation>Broker %1 已宕机。</translation></message>
+  <message><source>Broker %1 is not responding.</source>
+    <translation>Broker %1 没有响应。</translation></message>
+  <message><source>Broker %1 is paused.</source>
+    <translation>Broker %1 已暂停。</translation></message>
+  <message><source>Broker %1 is starting.</source>
+    <translation>Broker %1 正在启动。</translation></message>
+  <message><source>Broker %1 reported lost messages.</source>
+    <translation>Broker %1 曾报告消息丢失。</translation></message>
+  <message><source>Broker %1 reports lost messages.</source>
+    <translation>Broker %1 报告消息丢失。</translation></message>
+  <message><source>Broker %1 reports lost messages: %2</source>
+    <translation>Broker %1 报告消息丢失：%2</translation></message>
   <message><source>Broker %1 was down.</source>
     <translation>Broker %1 曾宕机。</translation></message>
   <message><source>Broker down</source>
     <translation>Broker 宕机</translation></message>
+  <message><source>Brokers down</source>
+    <translation>Broker 宕机</translation></message>
+  <message><source>Certificate</source>
+    <translation>证书</translation></message>
+  <message><source>Certificate expiring</source>
+    <translation>证书即将过期</translation></message>
+  <message><source>Cluster unreachable</source>
+    <translation>集群无法访问</translation></message>
   <message><source>Connector %1 failed.</source>
     <translation>连接器 %1 曾失败。</translation></message>
   <message><source>Connector %1 has failed.</source>
     <translation>连接器 %1 已失败。</translation></message>
+  <message><source>Connector %1 is running only %2 of its %3 tasks.</source>
+    <translation>连接器 %1 的 %3 个任务中只有 %2 个在运行。</translation></message>
   <message><source>Connector failed</source>
     <translation>连接器失败</translation></message>
+  <message><source>Consumer lag</source>
+    <translation>消费者积压</translation></message>
+  <message><source>Controller quorum lost</source>
+    <translation>控制器仲裁丢失</translation></message>
   <message><source>Dead letters</source>
     <translation>死信</translation></message>
   <message><source>Dead letters are waiting in %1.</source>
     <translation>%1 中有死信等待处理。</translation></message>
+  <message><source>Disk nearly full</source>
+    <translation>磁盘将满</translation></message>
   <message><source>Expired unread</source>
     <translation>未读即过期</translation></message>
+  <message><source>Failed connector tasks</source>
+    <translation>失败的连接器任务</translation></message>
   <message><source>Falling behind</source>
     <translation>越落越远</translation></message>
   <message><source>Group %1 fell behind.</source>
@@ -13638,6 +13521,10 @@
     <translation>组 %1 已落后。</translation></message>
   <message><source>Group %1 has stopped reading.</source>
     <translation>组 %1 已停止读取。</translation></message>
+  <message><source>Group %1 is %2 behind.</source>
+    <translation>组 %1 落后 %2。</translation></message>
+  <message numerus="yes"><source>Group %1 is %2 message(s) behind.</source>
+    <translation><numerusform>组 %1 落后 %2 条消息。</numerusform></translation></message>
   <message><source>Group %1 is stalled.</source>
     <translation>组 %1 已停滞。</translation></message>
   <message><source>Group %1 keeps rebalancing.</source>
@@ -13648,40 +13535,144 @@
     <translation>组 %1 曾停止读取。</translation></message>
   <message><source>Group %1 was stalled.</source>
     <translation>组 %1 曾停滞。</translation></message>
+  <message><source>Groups falling behind</source>
+    <translation>越落越远的组</translation></message>
+  <message><source>Groups that keep rebalancing</source>
+    <translation>反复再均衡的组</translation></message>
+  <message><source>Lag over limit</source>
+    <translation>积压超出阈值</translation></message>
+  <message><source>Messages expired before %1 groups read them, and %2 lost the most.</source>
+    <translation>%1 个组有消息未读即过期，其中 %2 丢失最多。</translation></message>
+  <message><source>Messages expired unread</source>
+    <translation>消息未读即过期</translation></message>
+  <message><source>Messages lost</source>
+    <translation>消息丢失</translation></message>
+  <message><source>Messages lost by a broker</source>
+    <translation>Broker 丢失消息</translation></message>
+  <message><source>No backup to %1 has been completed.</source>
+    <translation>%1 中还没有已完成的备份。</translation></message>
   <message><source>No quorum</source>
     <translation>无仲裁</translation></message>
   <message><source>No response</source>
     <translation>无响应</translation></message>
+  <message numerus="yes"><source>Nobody can read or write %1 partition(s) of %2, because no leader answers.</source>
+    <translation><numerusform>%2 的 %1 个分区无法读写，因为没有 Leader 响应。</numerusform></translation></message>
   <message><source>Offline</source>
     <translation>离线</translation></message>
+  <message><source>Offline partitions</source>
+    <translation>离线分区</translation></message>
+  <message><source>Open dead letters</source>
+    <translation>打开死信</translation></message>
   <message><source>Partitions are offline.</source>
     <translation>有分区离线。</translation></message>
   <message><source>Partitions are under min ISR.</source>
     <translation>有分区低于最小 ISR。</translation></message>
   <message><source>Partitions are under-replicated.</source>
     <translation>有分区副本不足。</translation></message>
+  <message><source>Partitions under min ISR</source>
+    <translation>低于最小 ISR 的分区</translation></message>
+  <message numerus="yes"><source>Producers with acks=all cannot write to %1 partition(s) of %2, because too few replicas are in sync.</source>
+    <translation><numerusform>使用 acks=all 的生产者无法写入 %2 的 %1 个分区，因为已同步的副本太少。</numerusform></translation></message>
   <message><source>Rebalancing</source>
     <translation>再均衡中</translation></message>
+  <message><source>Registry down</source>
+    <translation>Registry 宕机</translation></message>
+  <message numerus="yes"><source>Replicas are out of sync in %1 partition(s) of %2.</source>
+    <translation><numerusform>%2 的 %1 个分区中有副本未同步。</numerusform></translation></message>
+  <message><source>Resume broker %1</source>
+    <translation>恢复 Broker %1</translation></message>
   <message numerus="yes"><source>Samsa saw %Ln message(s) expire before group %1 read them.</source>
     <translation><numerusform>Samsa 观察到 %Ln 条消息在组 %1 读取前过期。</numerusform></translation></message>
+  <message><source>Schema registry down</source>
+    <translation>Schema Registry 宕机</translation></message>
+  <message><source>See activity</source>
+    <translation>查看活动</translation></message>
+  <message><source>See the error</source>
+    <translation>查看错误</translation></message>
+  <message><source>See why</source>
+    <translation>查看原因</translation></message>
+  <message><source>Show backups</source>
+    <translation>显示备份</translation></message>
+  <message><source>Show brokers</source>
+    <translation>显示 Broker</translation></message>
+  <message><source>Show connectors</source>
+    <translation>显示连接器</translation></message>
+  <message><source>Show schemas</source>
+    <translation>显示 Schema</translation></message>
+  <message><source>Show the log</source>
+    <translation>显示日志</translation></message>
+  <message><source>Show topics</source>
+    <translation>显示主题</translation></message>
   <message><source>Silent</source>
     <translation>断流</translation></message>
+  <message><source>Silent topics</source>
+    <translation>断流的主题</translation></message>
   <message><source>Stalled</source>
     <translation>停滞</translation></message>
+  <message><source>Stalled groups</source>
+    <translation>停滞的组</translation></message>
+  <message><source>Start broker %1</source>
+    <translation>启动 Broker %1</translation></message>
   <message><source>Stopped</source>
     <translation>已停止</translation></message>
+  <message><source>Stopped groups</source>
+    <translation>停止的组</translation></message>
+  <message><source>The backup in %1 has damaged files.</source>
+    <translation>%1 中的备份有损坏的文件。</translation></message>
+  <message><source>The backup in %1 is missing.</source>
+    <translation>%1 中的备份不存在。</translation></message>
   <message><source>The backup in %1 needed attention.</source>
     <translation>%1 中的备份曾需要关注。</translation></message>
   <message><source>The backup in %1 needs attention.</source>
     <translation>%1 中的备份需要关注。</translation></message>
+  <message><source>The backups in %1 places need attention, among them %2.</source>
+    <translation>%1 个位置的备份需要关注，其中包括 %2。</translation></message>
+  <message><source>The certificate %1 expired.</source>
+    <translation>证书 %1 已过期。</translation></message>
+  <message><source>The certificate %1 expires soon.</source>
+    <translation>证书 %1 即将过期。</translation></message>
+  <message><source>The certificate %1 of broker %2 expired on %3.</source>
+    <translation>Broker %2 的证书 %1 已于 %3 过期。</translation></message>
+  <message><source>The certificate %1 of broker %2 expires on %3.</source>
+    <translation>Broker %2 的证书 %1 将于 %3 过期。</translation></message>
+  <message><source>The certificate %1 was about to expire.</source>
+    <translation>证书 %1 曾临近过期。</translation></message>
+  <message><source>The client certificate expired on %1.</source>
+    <translation>客户端证书已于 %1 过期。</translation></message>
+  <message><source>The client certificate expires on %1.</source>
+    <translation>客户端证书将于 %1 过期。</translation></message>
   <message><source>The cluster did not respond.</source>
     <translation>集群曾无响应。</translation></message>
   <message><source>The cluster does not respond.</source>
     <translation>集群无响应。</translation></message>
+  <message><source>The cluster does not respond: %1.</source>
+    <translation>集群无响应：%1。</translation></message>
+  <message><source>The cluster has no quorum and cannot elect leaders, because %1.</source>
+    <translation>集群没有形成仲裁，无法选举 Leader，原因：%1。</translation></message>
+  <message numerus="yes"><source>The cluster has no quorum, and cannot elect leaders until you start %n more broker(s).</source>
+    <translation><numerusform>集群没有形成仲裁，需再启动 %n 个 Broker 才能选举 Leader。</numerusform></translation></message>
   <message><source>The controllers had no quorum.</source>
     <translation>控制器曾无法形成仲裁。</translation></message>
   <message><source>The controllers have no quorum.</source>
     <translation>控制器无法形成仲裁。</translation></message>
+  <message><source>The lag of %1 groups is over its limit, and %2 is furthest behind.</source>
+    <translation>%1 个组的积压超出阈值，其中 %2 落后最多。</translation></message>
+  <message><source>The lag of group %1 is over its limit.</source>
+    <translation>组 %1 的积压超出阈值。</translation></message>
+  <message><source>The lag of group %1 was over its limit.</source>
+    <translation>组 %1 的积压曾超出阈值。</translation></message>
+  <message><source>The last backup to %1 failed.</source>
+    <translation>上次备份到 %1 失败。</translation></message>
+  <message><source>The last backup to %1 has gaps.</source>
+    <translation>上次到 %1 的备份有缺漏。</translation></message>
+  <message><source>The last backup to %1 is %2 h old.</source>
+    <translation>上次备份到 %1 已是 %2 小时前。</translation></message>
+  <message><source>The schema registry is down and will restart automatically. Its log is in %1.</source>
+    <translation>Schema Registry 已宕机，将自动重启。其日志位于 %1。</translation></message>
+  <message><source>The schema registry is down.</source>
+    <translation>Schema Registry 已宕机。</translation></message>
+  <message><source>The schema registry was down.</source>
+    <translation>Schema Registry 曾宕机。</translation></message>
   <message><source>Topic %1 has gone silent.</source>
     <translation>主题 %1 已断流。</translation></message>
   <message><source>Topic %1 was silent.</source>
@@ -13690,6 +13681,32 @@
     <translation>低于最小 ISR</translation></message>
   <message><source>Under-replicated</source>
     <translation>副本不足</translation></message>
+  <message><source>Under-replicated partitions</source>
+    <translation>副本不足的分区</translation></message>
+  <message><source>backups</source>
+    <translation>备份</translation></message>
+  <message><source>brokers</source>
+    <translation>Broker</translation></message>
+  <message><source>certificates</source>
+    <translation>证书</translation></message>
+  <message><source>connectors</source>
+    <translation>连接器</translation></message>
+  <message><source>consumer groups</source>
+    <translation>消费者组</translation></message>
+  <message><source>dead letters</source>
+    <translation>死信</translation></message>
+  <message><source>disks</source>
+    <translation>磁盘</translation></message>
+  <message><source>down</source>
+    <translation>宕机</translation></message>
+  <message><source>no quorum</source>
+    <translation>无仲裁</translation></message>
+  <message><source>partitions</source>
+    <translation>分区</translation></message>
+  <message><source>the schema registry</source>
+    <translation>Schema Registry</translation></message>
+  <message><source>topics</source>
+    <translation>主题</translation></message>
 </context>
 <context>
   <name>ProblemEvents</name>
@@ -13729,6 +13746,11 @@
     <translation>主题不再断流</translation></message>
   <message><source>topic went silent</source>
     <translation>主题断流</translation></message>
+</context>
+<context>
+  <name>ProblemLog</name>
+  <message><source>Samsa has not checked this yet</source>
+    <translation>Samsa 尚未检查此项</translation></message>
 </context>
 <context>
   <name>ProblemPills</name>
@@ -18870,8 +18892,6 @@
     <translation>%1 是 ID 为 %2 的主题。</translation></message>
   <message><source>%1 was deleted and created again</source>
     <translation>%1 已被删除并重新创建</translation></message>
-  <message numerus="yes"><source>%Ln problem(s) are muted: %1.</source>
-    <translation><numerusform>已屏蔽 %Ln 个问题：%1。</numerusform></translation></message>
   <message><source>'samsa --help' lists the commands, and 'samsa help manual' the pages</source>
     <translation>“samsa --help”可列出命令，“samsa help manual”可列出手册页面</translation></message>
   <message><source>'samsa --help' lists the commands. %1</source>
@@ -19046,8 +19066,6 @@
     <translation>消息</translation></message>
   <message><source>Moves leadership to other brokers, then restarts the broker.</source>
     <translation>先将 Leader 角色移交给其他 Broker，再重启该 Broker。</translation></message>
-  <message><source>Muted</source>
-    <translation>已屏蔽</translation></message>
   <message><source>Name</source>
     <translation>名称</translation></message>
   <message><source>New readers</source>
@@ -19140,6 +19158,8 @@
     <translation>插件未声明的配置</translation></message>
   <message><source>Share</source>
     <translation>占比</translation></message>
+  <message><source>Show groups</source>
+    <translation>显示组</translation></message>
   <message><source>Similar setting</source>
     <translation>相似配置</translation></message>
   <message><source>Size</source>
@@ -20282,12 +20302,141 @@
     <translation>组已移除</translation></message>
   <message><source>group visible again</source>
     <translation>组重新可见</translation></message>
-  <message><source>topic deleted</source>
-    <translation>主题已删除</translation></message>
   <message><source>topic no longer visible</source>
     <translation>主题不再可见</translation></message>
   <message><source>topic visible again</source>
     <translation>主题重新可见</translation></message>
+</context>
+<context>
+  <name>Watch</name>
+  <message><source>%1 It looks fine now, and Samsa is checking that it stays that way.</source>
+    <translation>%1目前看来已正常，Samsa 正在确认能否保持。</translation></message>
+  <message><source>%1 It usually gets about %2.</source>
+    <translation>%1通常的写入速率约为 %2。</translation></message>
+  <message><source>%1 Samsa last saw this at %2.</source>
+    <translation>%1Samsa 最近一次发现此情况是在 %2。</translation></message>
+  <message numerus="yes"><source>%1 There are %Ln more problem(s).</source>
+    <translation><numerusform>%1另有 %Ln 个问题。</numerusform></translation></message>
+  <message><source>%1 and %2 more</source>
+    <translation>%1 及另外 %2 个</translation></message>
+  <message><source>%1 cannot keep up with %2.</source>
+    <translation>%1 跟不上 %2。</translation></message>
+  <message><source>%1 cannot keep up with a surge in %2.</source>
+    <translation>%1 跟不上 %2 的流量激增。</translation></message>
+  <message><source>%1 has no consumer that reads %2.</source>
+    <translation>%1 没有读取 %2 的消费者。</translation></message>
+  <message><source>%1 is blocked by an open transaction in %2.</source>
+    <translation>%1 被 %2 中未结束的事务阻塞。</translation></message>
+  <message><source>%1 is catching up.</source>
+    <translation>%1 正在追赶。</translation></message>
+  <message><source>%1 is falling behind in %2 because of a hot partition.</source>
+    <translation>%1 因热点分区而在 %2 中越落越远。</translation></message>
+  <message><source>%1 is falling behind in %2, where a member is slower than the others.</source>
+    <translation>%1 在 %2 中越落越远，其中一个成员比其他成员慢。</translation></message>
+  <message><source>%1 is stuck in %2.</source>
+    <translation>%1 卡在 %2。</translation></message>
+  <message><source>%1 is stuck in a rebalance.</source>
+    <translation>%1 卡在再均衡中。</translation></message>
+  <message><source>%1 is waiting for a broker.</source>
+    <translation>%1 正在等待 Broker。</translation></message>
+  <message><source>%1 keeps crashing at a message in %2.</source>
+    <translation>%1 在 %2 的一条消息处反复崩溃。</translation></message>
+  <message><source>%1 keeps rebalancing.</source>
+    <translation>%1 在反复再均衡。</translation></message>
+  <message><source>%1 may be throttled by a quota.</source>
+    <translation>%1 可能被配额限流。</translation></message>
+  <message numerus="yes"><source>%Ln alert(s)</source>
+    <translation><numerusform>%Ln 个告警</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln consumer group(s)</source>
+    <translation><numerusform>%Ln 个消费者组</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln problem(s) are muted: %1.</source>
+    <translation><numerusform>已屏蔽 %Ln 个问题：%1。</numerusform></translation></message>
+  <message><source>Each is muted until it changes.</source>
+    <translation>每个问题都将屏蔽至其发生变化。</translation></message>
+  <message><source>It is muted until %1.</source>
+    <translation>已屏蔽至 %1。</translation></message>
+  <message><source>It is muted until it changes.</source>
+    <translation>已屏蔽至其发生变化。</translation></message>
+  <message><source>Kafka Connect could not be read (%1)</source>
+    <translation>无法读取 Kafka Connect（%1）</translation></message>
+  <message><source>Kafka Connect has not answered yet</source>
+    <translation>Kafka Connect 尚未响应</translation></message>
+  <message><source>Muted</source>
+    <translation>已屏蔽</translation></message>
+  <message><source>No problem was found, but Samsa cannot check %1.</source>
+    <translation>未发现问题，但 Samsa 无法检查：%1。</translation></message>
+  <message><source>Nothing needs attention.</source>
+    <translation>没有需要关注的问题。</translation></message>
+  <message><source>Only muted problems are open.</source>
+    <translation>仅存在已屏蔽的问题。</translation></message>
+  <message><source>Recovering</source>
+    <translation>恢复中</translation></message>
+  <message><source>Samsa has not read its notes on backups yet</source>
+    <translation>Samsa 尚未读取其备份记录</translation></message>
+  <message><source>Samsa has not seen enough commits</source>
+    <translation>Samsa 观察到的提交还不够多</translation></message>
+  <message><source>Samsa has not watched the topics for long enough</source>
+    <translation>Samsa 观察这些主题的时间还不够长</translation></message>
+  <message><source>Samsa is not connected to the cluster</source>
+    <translation>Samsa 未连接到集群</translation></message>
+  <message><source>Samsa is still checking.</source>
+    <translation>Samsa 仍在检查。</translation></message>
+  <message><source>The cluster is being rewound.</source>
+    <translation>集群正在回退。</translation></message>
+  <message><source>The cluster is not connected.</source>
+    <translation>集群未连接。</translation></message>
+  <message><source>The cluster is paused while Samsa takes a snapshot.</source>
+    <translation>Samsa 正在创建快照，集群已暂停。</translation></message>
+  <message><source>The cluster is stopped.</source>
+    <translation>集群已停止。</translation></message>
+  <message><source>The first is unmuted at %1.</source>
+    <translation>最早的一个将于 %1 取消屏蔽。</translation></message>
+  <message><source>They are muted until %1.</source>
+    <translation>均已屏蔽至 %1。</translation></message>
+  <message><source>an offset of %1 lies beyond the end of its partition</source>
+    <translation>%1 的一个偏移量超出了其分区的末尾</translation></message>
+  <message><source>broker %1 cannot be checked (%2)</source>
+    <translation>无法检查 Broker %1（%2）</translation></message>
+  <message><source>broker %1 does not report its disk space</source>
+    <translation>Broker %1 不报告其磁盘空间</translation></message>
+  <message><source>broker %1 refused the request (%2)</source>
+    <translation>Broker %1 拒绝了请求（%2）</translation></message>
+  <message><source>group %1 cannot be read (%2)</source>
+    <translation>无法读取组 %1（%2）</translation></message>
+  <message><source>it is down</source>
+    <translation>已宕机</translation></message>
+  <message><source>log directory %2 of broker %1 is offline</source>
+    <translation>Broker %1 的日志目录 %2 已离线</translation></message>
+  <message><source>messages were deleted that the group has not committed</source>
+    <translation>该组尚未提交的消息已被删除</translation></message>
+  <message><source>no backup of this cluster was made on this computer</source>
+    <translation>本机上未创建过此集群的备份</translation></message>
+  <message><source>no group matches %1</source>
+    <translation>没有与 %1 匹配的组</translation></message>
+  <message><source>no topic matches %1</source>
+    <translation>没有与 %1 匹配的主题</translation></message>
+  <message><source>the cluster does not list %1</source>
+    <translation>集群未列出 %1</translation></message>
+  <message><source>the cluster does not respond</source>
+    <translation>集群无响应</translation></message>
+  <message><source>the cluster has not answered yet</source>
+    <translation>集群尚未响应</translation></message>
+  <message><source>the lag of %1 is not known yet</source>
+    <translation>%1 的积压尚不清楚</translation></message>
+  <message><source>the messages of %1 cannot be counted</source>
+    <translation>无法统计 %1 的消息数</translation></message>
+  <message><source>the whole cluster</source>
+    <translation>整个集群</translation></message>
+  <message><source>this connection does not use TLS</source>
+    <translation>此连接未使用 TLS</translation></message>
+  <message><source>this connection has no Connect cluster</source>
+    <translation>此连接没有 Connect 集群</translation></message>
+  <message><source>this login may not see every topic</source>
+    <translation>此登录身份可能看不到所有主题</translation></message>
+  <message><source>this login needs the Describe permission on the cluster</source>
+    <translation>此登录身份需要集群的 Describe 权限</translation></message>
+  <message><source>topic %1 cannot be read</source>
+    <translation>无法读取主题 %1</translation></message>
 </context>
 <context>
   <name>Wording</name>
@@ -20422,6 +20571,17 @@
     <translation>演示负载已结束：%1</translation></message>
 </context>
 <context>
+  <name>app::desktop::Closing</name>
+  <message><source>%1 cannot be kept running: %2</source>
+    <translation>无法让 %1 保持运行：%2</translation></message>
+  <message><source>Ask before stopping a cluster</source>
+    <translation>停止集群前询问</translation></message>
+  <message><source>Samsa already asks</source>
+    <translation>已设为停止前询问</translation></message>
+  <message><source>When the window closes while programs are using a local cluster</source>
+    <translation>在关闭窗口而仍有程序使用本地集群时询问</translation></message>
+</context>
+<context>
   <name>app::desktop::ConnectionActions</name>
   <message><source>%2 is unlocked until %1.</source>
     <translation>%2 已解锁至 %1。</translation></message>
@@ -20547,8 +20707,6 @@
 </context>
 <context>
   <name>app::desktop::LocalClusterActions</name>
-  <message><source>%1 cannot be kept running: %2</source>
-    <translation>无法让 %1 保持运行：%2</translation></message>
   <message><source>%1 is running</source>
     <translation>%1 正在运行</translation></message>
   <message><source>%1 is stopped; its data is kept</source>
@@ -20571,8 +20729,6 @@
     <translation>添加一个需要登录并强制执行 ACL 的地址。原有地址仍无需登录</translation></message>
   <message><source>Also deletes all its data</source>
     <translation>同时删除其所有数据</translation></message>
-  <message><source>Ask before stopping a cluster</source>
-    <translation>停止集群前询问</translation></message>
   <message><source>BOOTSTRAP_SERVERS and others, one per line, as samsa cluster env prints them</source>
     <translation>BOOTSTRAP_SERVERS 等，每行一个，与 samsa cluster env 的输出相同</translation></message>
   <message><source>Broker settings, and where it listens for containers and other machines</source>
@@ -20637,8 +20793,6 @@
     <translation>已重启 %1 的所有 Broker</translation></message>
   <message><source>Restarts one broker at a time, so the cluster stays available</source>
     <translation>逐个重启 Broker，集群保持可用</translation></message>
-  <message><source>Samsa already asks</source>
-    <translation>已设为停止前询问</translation></message>
   <message><source>Shut down its brokers cleanly; its data is kept</source>
     <translation>正常关闭其 Broker；数据会保留</translation></message>
   <message><source>Start a schema registry</source>
@@ -20669,8 +20823,6 @@
     <translation>升级到此版本的级别；metadata.version 无法再降低</translation></message>
   <message><source>Users and passwords…</source>
     <translation>用户和密码…</translation></message>
-  <message><source>When the window closes while programs are using a local cluster</source>
-    <translation>在关闭窗口而仍有程序使用本地集群时询问</translation></message>
   <message><source>Who can log in to this secure cluster</source>
     <translation>谁可以登录此安全集群</translation></message>
   <message><source>client.properties</source>
@@ -22105,11 +22257,6 @@
     <translation>无 ACL</translation></message>
 </context>
 <context>
-  <name>models::alerts::History</name>
-  <message><source>Samsa closed before it was sent</source>
-    <translation>Samsa 在发送前已关闭</translation></message>
-</context>
-<context>
   <name>models::alerts::SavedWebhook</name>
   <message><source>Could not read the URL: %1.</source>
     <translation>无法读取 URL：%1。</translation></message>
@@ -22119,11 +22266,6 @@
     <translation>URL 未保存。重新输入之前不会发送任何内容。</translation></message>
   <message><source>The last delivery failed: %1.</source>
     <translation>上次投递失败：%1。</translation></message>
-</context>
-<context>
-  <name>models::alerts::T</name>
-  <message><source>it is down</source>
-    <translation>已宕机</translation></message>
 </context>
 <context>
   <name>models::alerts::WebhookSender</name>
@@ -22295,8 +22437,6 @@
     <translation>分区</translation></message>
   <message><source>State</source>
     <translation>状态</translation></message>
-  <message><source>Topic</source>
-    <translation>主题</translation></message>
   <message><source>nobody</source>
     <translation>无</translation></message>
   <message><source>not a member</source>
@@ -22332,12 +22472,14 @@
     <translation>协议</translation></message>
   <message><source>State</source>
     <translation>状态</translation></message>
+  <message><source>Status</source>
+    <translation>状况</translation></message>
+  <message><source>The state that Kafka reports</source>
+    <translation>Kafka 报告的状态</translation></message>
   <message><source>Trend</source>
     <translation>趋势</translation></message>
   <message><source>Unread messages</source>
     <translation>未读消息</translation></message>
-  <message><source>Verdict</source>
-    <translation>判定</translation></message>
 </context>
 <context>
   <name>models::lab::LabState</name>
@@ -22552,6 +22694,8 @@
     <translation>其进程已冻结，连接保持打开</translation></message>
   <message><source>read the masking rules</source>
     <translation>读取脱敏规则</translation></message>
+  <message><source>samsa watch posts the alerts of %1. To mute a problem here, unlock the vault first.</source>
+    <translation>%1 的告警由 samsa watch 发送。要在此屏蔽问题，请先解锁保险库。</translation></message>
 </context>
 <context>
   <name>models::workbench::SessionLock</name>
@@ -22979,8 +23123,6 @@
   <name>ui::alerts::AlertsPage</name>
   <message><source>%1 firing</source>
     <translation>%1 个触发中</translation></message>
-  <message><source>%1 pending</source>
-    <translation>%1 个待触发</translation></message>
   <message><source>%1 unknown</source>
     <translation>%1 个未知</translation></message>
   <message numerus="yes"><source>%n rule(s)</source>
@@ -23003,18 +23145,18 @@
     <translation>编辑规则…</translation></message>
   <message><source>Edit webhook…</source>
     <translation>编辑 Webhook…</translation></message>
-  <message><source>Get notified when a broker goes down, partitions lose replicas, a disk fills up, a certificate is about to expire or a group falls behind.</source>
-    <translation>在 Broker 宕机、分区丢失副本、磁盘将满、证书即将过期或消费者组落后时收到通知。</translation></message>
+  <message><source>Get notified when a broker goes down, a disk fills up, a group stalls or dead letters arrive.</source>
+    <translation>在 Broker 宕机、磁盘将满、组停滞或出现死信时收到通知。</translation></message>
   <message><source>History</source>
     <translation>历史</translation></message>
-  <message><source>No alert has fired yet.</source>
-    <translation>尚未触发任何告警。</translation></message>
+  <message><source>Mute problems ahead of time, for example for maintenance</source>
+    <translation>提前屏蔽问题，例如在维护之前</translation></message>
+  <message><source>Mute…</source>
+    <translation>屏蔽…</translation></message>
   <message><source>No alert rules yet</source>
     <translation>还没有告警规则</translation></message>
   <message><source>None. Alerts appear only on this desktop.</source>
     <translation>无。告警只显示在此桌面上。</translation></message>
-  <message><source>Pause notifications, for example during maintenance</source>
-    <translation>暂停通知，例如在维护期间</translation></message>
   <message><source>Post alerts to Slack, Microsoft Teams or a service of your own</source>
     <translation>将告警推送到 Slack、Microsoft Teams 或自有服务</translation></message>
   <message><source>Reading the alert rules</source>
@@ -23025,8 +23167,6 @@
     <translation>请先选择规则</translation></message>
   <message><source>Set up webhook…</source>
     <translation>设置 Webhook…</translation></message>
-  <message><source>Silence…</source>
-    <translation>静默…</translation></message>
   <message><source>The webhook's URL is kept in the vault.</source>
     <translation>Webhook 的 URL 保存在保险库中。</translation></message>
   <message><source>There are no rules</source>
@@ -23035,122 +23175,91 @@
     <translation>已全部添加</translation></message>
   <message><source>Unlock the vault…</source>
     <translation>解锁保险库…</translation></message>
-  <message><source>Watch brokers, the quorum, partitions, disks and certificates</source>
-    <translation>监控 Broker、仲裁、分区、磁盘和证书</translation></message>
+  <message><source>Watch the cluster, all of its groups and its dead letters</source>
+    <translation>观察集群及其所有组和死信</translation></message>
   <message><source>Webhook</source>
     <translation>Webhook</translation></message>
-  <message><source>all OK</source>
-    <translation>全部正常</translation></message>
-  <message><source>checked while Samsa is open</source>
-    <translation>在 Samsa 运行期间检查</translation></message>
 </context>
 <context>
   <name>ui::alerts::HistoryTable</name>
   <message><source>Alert</source>
     <translation>告警</translation></message>
-  <message><source>Delivery</source>
-    <translation>投递</translation></message>
   <message><source>Detail</source>
     <translation>详情</translation></message>
   <message><source>Status</source>
     <translation>状态</translation></message>
   <message><source>Time</source>
     <translation>时间</translation></message>
-  <message><source>desktop only</source>
-    <translation>仅桌面</translation></message>
+  <message><source>Webhook</source>
+    <translation>Webhook</translation></message>
   <message><source>failed: %1</source>
     <translation>失败：%1</translation></message>
+  <message><source>muted</source>
+    <translation>已屏蔽</translation></message>
   <message><source>retrying: %1</source>
     <translation>正在重试：%1</translation></message>
   <message><source>sent</source>
     <translation>已发送</translation></message>
-  <message><source>silenced</source>
-    <translation>已静默</translation></message>
   <message><source>waiting</source>
     <translation>等待中</translation></message>
+</context>
+<context>
+  <name>ui::alerts::MuteDialog</name>
+  <message numerus="yes"><source>%n selected rule(s)</source>
+    <translation><numerusform>所选的 %n 条规则</numerusform></translation></message>
+  <message><source>Cancel</source>
+    <translation>取消</translation></message>
+  <message><source>Enter a duration such as 2 h.</source>
+    <translation>请输入时长，例如 2 h。</translation></message>
+  <message><source>For</source>
+    <translation>时长</translation></message>
+  <message><source>Mute</source>
+    <translation>屏蔽</translation></message>
+  <message><source>Mute alerts</source>
+    <translation>屏蔽告警</translation></message>
+  <message><source>Rules</source>
+    <translation>规则</translation></message>
+  <message><source>Their problems are muted, also those that have yet to begin. You are notified of each one that is still there afterwards.</source>
+    <translation>这些规则的问题将被屏蔽，包括尚未开始的问题。之后仍存在的每个问题都会通知您。</translation></message>
+  <message><source>Unmute</source>
+    <translation>取消屏蔽</translation></message>
+  <message><source>all rules of this cluster</source>
+    <translation>此集群的所有规则</translation></message>
 </context>
 <context>
   <name>ui::alerts::RuleEditor</name>
   <message><source>Add alert rule</source>
     <translation>添加告警规则</translation></message>
-  <message><source>Alert</source>
-    <translation>告警</translation></message>
-  <message><source>Applies to</source>
-    <translation>适用于</translation></message>
   <message><source>Cancel</source>
     <translation>取消</translation></message>
-  <message><source>Each group has its own alert, and new groups are included. Groups that match now: %1 of %2.</source>
-    <translation>每个组都有各自的告警，新建的组也包括在内。当前匹配的组：%1 个，共 %2 个。</translation></message>
-  <message><source>Each topic has its own alert, and new topics are included. Topics that match now: %1 of %2.</source>
-    <translation>每个主题都有各自的告警，新建的主题也包括在内。当前匹配的主题：%1 个，共 %2 个。</translation></message>
   <message><source>Edit alert rule</source>
     <translation>编辑告警规则</translation></message>
-  <message><source>Enter a pattern. * matches any text.</source>
-    <translation>请输入模式。* 匹配任意文本。</translation></message>
-  <message><source>Fires when a broker's certificate, or your client certificate, has fewer than this many days left.</source>
-    <translation>Broker 证书或客户端证书的剩余有效期少于此天数时触发。</translation></message>
-  <message><source>Fires when a group has more than this many unread messages. With a duration such as 5 min, it fires when the first unread message is older than that.</source>
-    <translation>组的未读消息超过此数量时触发。若填写 5 min 这样的时长，则在第一条未读消息早于该时长时触发。</translation></message>
-  <message><source>Fires when a group has unread messages in a partition that no member reads.</source>
-    <translation>组在没有成员读取的分区中有未读消息时触发。</translation></message>
-  <message><source>Fires when a group's consumers run or keep restarting, but get no further in a partition with unread messages.</source>
-    <translation>当组的消费者在运行或反复重启，却在有未读消息的分区中没有进展时触发。</translation></message>
-  <message><source>Fires when a place that this computer backs up to has had no backup for this many hours.</source>
-    <translation>当此计算机所用的某个备份位置在这么多小时内都没有新备份时触发。</translation></message>
-  <message><source>Fires when a topic that was steadily busy gets no messages for much longer than usual.</source>
-    <translation>当一直繁忙的主题未收到消息的时间远超平常时触发。</translation></message>
-  <message><source>Fires when more than this many brokers are down or do not answer.</source>
-    <translation>宕机或无响应的 Broker 超过此数量时触发。</translation></message>
-  <message><source>Fires when more than this many partitions have a replica that is not in sync. Replicas that a reassignment is adding do not count.</source>
-    <translation>含未同步副本的分区超过此数量时触发。重分配正在添加的副本不计入。</translation></message>
-  <message><source>Fires when more than this many partitions have fewer in-sync replicas than min.insync.replicas. They refuse writes with acks=all.</source>
-    <translation>同步副本数少于 min.insync.replicas 的分区超过此数量时触发。这些分区会拒绝 acks=all 的写入。</translation></message>
-  <message><source>Fires when more than this many partitions have no leader.</source>
-    <translation>没有 Leader 的分区超过此数量时触发。</translation></message>
-  <message><source>Fires when more than this many tasks have failed in the connection's Connect clusters.</source>
-    <translation>此连接的 Connect 集群中失败的任务超过此数量时触发。</translation></message>
-  <message><source>Fires when no broker responds, or when the login fails.</source>
-    <translation>没有 Broker 响应或登录失败时触发。</translation></message>
-  <message><source>Fires when retention deletes messages that a group has not read.</source>
-    <translation>当保留策略删除了组尚未读取的消息时触发。</translation></message>
-  <message><source>Fires when the controllers have no leader, so that the cluster cannot recover from a failure or accept changes.</source>
-    <translation>控制器没有 Leader，导致集群无法从故障中恢复或接受变更时触发。</translation></message>
-  <message><source>Fires when the disk of any log directory is fuller than this percentage.</source>
-    <translation>任一日志目录所在磁盘的使用率超过此百分比时触发。</translation></message>
+  <message><source>Enter a name, in which * matches any text.</source>
+    <translation>请输入名称，其中 * 匹配任意文本。</translation></message>
   <message><source>For at least</source>
     <translation>至少持续</translation></message>
   <message><source>Group</source>
     <translation>组</translation></message>
+  <message><source>In a name, * matches any text. This matches %1 of %2 groups now.</source>
+    <translation>名称中的 * 匹配任意文本。当前匹配 %2 个组中的 %1 个。</translation></message>
+  <message><source>In a name, * matches any text. This matches %1 of %2 topics now.</source>
+    <translation>名称中的 * 匹配任意文本。当前匹配 %2 个主题中的 %1 个。</translation></message>
   <message><source>Limit</source>
     <translation>阈值</translation></message>
-  <message><source>Pattern</source>
-    <translation>模式</translation></message>
+  <message><source>Problem</source>
+    <translation>问题</translation></message>
   <message><source>Remove</source>
     <translation>移除</translation></message>
   <message><source>Replace rule</source>
     <translation>替换规则</translation></message>
-  <message><source>Samsa has not seen any consumer group on this cluster.</source>
-    <translation>Samsa 在此集群上尚未发现任何消费者组。</translation></message>
-  <message><source>Samsa has not seen any topic on this cluster.</source>
-    <translation>Samsa 尚未在此集群上发现任何主题。</translation></message>
-  <message><source>Samsa notifies you when the alert fires, and again when it resolves.</source>
-    <translation>Samsa 会在告警触发时通知您，恢复时再次通知。</translation></message>
+  <message><source>Samsa notifies you when the problem has lasted, and again when it ends.</source>
+    <translation>问题持续达到该时长时，Samsa 会通知您，问题结束时会再次通知。</translation></message>
   <message><source>Save rule</source>
     <translation>保存规则</translation></message>
+  <message><source>The alert fires at %1.</source>
+    <translation>告警触发条件：%1。</translation></message>
   <message><source>Topic</source>
     <translation>主题</translation></message>
-  <message><source>all groups</source>
-    <translation>所有组</translation></message>
-  <message><source>all topics</source>
-    <translation>所有主题</translation></message>
-  <message><source>groups that match a pattern</source>
-    <translation>匹配模式的组</translation></message>
-  <message><source>one group</source>
-    <translation>一个组</translation></message>
-  <message><source>one topic</source>
-    <translation>一个主题</translation></message>
-  <message><source>topics that match a pattern</source>
-    <translation>匹配模式的主题</translation></message>
 </context>
 <context>
   <name>ui::alerts::RuleTable</name>
@@ -23158,35 +23267,12 @@
     <translation>告警</translation></message>
   <message><source>Condition</source>
     <translation>条件</translation></message>
+  <message><source>It is muted until %1. %2</source>
+    <translation>已屏蔽至 %1。%2</translation></message>
   <message><source>Now</source>
     <translation>当前</translation></message>
-  <message><source>Silenced until %1 · %2</source>
-    <translation>静默至 %1 · %2</translation></message>
   <message><source>Status</source>
     <translation>状态</translation></message>
-</context>
-<context>
-  <name>ui::alerts::SilenceDialog</name>
-  <message numerus="yes"><source>%n selected rule(s)</source>
-    <translation><numerusform>所选的 %n 条规则</numerusform></translation></message>
-  <message><source>Cancel</source>
-    <translation>取消</translation></message>
-  <message><source>End silence</source>
-    <translation>结束静默</translation></message>
-  <message><source>Enter a duration such as 2 h.</source>
-    <translation>请输入时长，例如 2 h。</translation></message>
-  <message><source>For</source>
-    <translation>时长</translation></message>
-  <message><source>Rules</source>
-    <translation>规则</translation></message>
-  <message><source>Silence</source>
-    <translation>静默</translation></message>
-  <message><source>Silence alerts</source>
-    <translation>静默告警</translation></message>
-  <message><source>Silenced alerts appear only in the history. You are notified of any that are still firing when the silence ends.</source>
-    <translation>被静默的告警只出现在历史中。静默结束时仍在触发的告警会通知您。</translation></message>
-  <message><source>all rules of this cluster</source>
-    <translation>此集群的所有规则</translation></message>
 </context>
 <context>
   <name>ui::alerts::WebhookDialog</name>
@@ -23883,6 +23969,8 @@
     <translation>显示</translation></message>
   <message><source>Show a range</source>
     <translation>显示时间范围</translation></message>
+  <message><source>Since %1</source>
+    <translation>自 %1 起</translation></message>
   <message><source>The start must be in the past, and before the end.</source>
     <translation>开始时间必须是过去的时间，且早于结束时间。</translation></message>
   <message><source>To</source>
@@ -23898,8 +23986,6 @@
     <translation>%1 当前 %2，最高 %3</translation></message>
   <message><source>%1 to %2</source>
     <translation>%1 至 %2</translation></message>
-  <message><source>%1 unknown</source>
-    <translation>%1 未知</translation></message>
   <message><source>%1: no data for the last %2.</source>
     <translation>%1：最近 %2 没有数据。</translation></message>
   <message><source>Back to live</source>
@@ -23924,6 +24010,8 @@
     <translation>正在加载…</translation></message>
   <message><source>No data</source>
     <translation>无数据</translation></message>
+  <message><source>No data for %1</source>
+    <translation>没有 %1 的数据</translation></message>
   <message><source>No data yet</source>
     <translation>暂无数据</translation></message>
   <message><source>Not measured</source>
@@ -23954,6 +24042,12 @@
     <translation>将图表保存为图片</translation></message>
   <message><source>Show as table</source>
     <translation>以表格显示</translation></message>
+  <message><source>The others are known only while Samsa watches.</source>
+    <translation>其余的仅在 Samsa 观察期间可知。</translation></message>
+  <message><source>This is the last reconstructed value.</source>
+    <translation>这是最后一个重建的值。</translation></message>
+  <message><source>Time axis</source>
+    <translation>时间轴</translation></message>
   <message><source>Zoom in</source>
     <translation>放大</translation></message>
   <message><source>Zoom out</source>
@@ -23962,6 +24056,82 @@
     <translation>已于 %1 暂停；按 Home 返回实时视图</translation></message>
   <message><source>the last %1</source>
     <translation>最近 %1</translation></message>
+</context>
+<context>
+  <name>ui::clusters::ClusterRow</name>
+  <message><source>%1 (%2)</source>
+    <translation>%1（%2）</translation></message>
+  <message><source>%1.</source>
+    <translation>%1。</translation></message>
+  <message><source>Fullest disk: %1.</source>
+    <translation>最满的磁盘：%1。</translation></message>
+  <message><source>Most behind: %1.</source>
+    <translation>落后最多：%1。</translation></message>
+  <message><source>Problems: %1.</source>
+    <translation>问题：%1。</translation></message>
+  <message><source>Traffic: %1.</source>
+    <translation>流量：%1。</translation></message>
+  <message><source>Unknown</source>
+    <translation>未知</translation></message>
+</context>
+<context>
+  <name>ui::clusters::ClustersCard</name>
+  <message><source>Cluster</source>
+    <translation>集群</translation></message>
+  <message><source>Clusters</source>
+    <translation>集群</translation></message>
+  <message><source>Fullest disk</source>
+    <translation>最满的磁盘</translation></message>
+  <message><source>Most behind</source>
+    <translation>落后最多</translation></message>
+  <message><source>Show all %1</source>
+    <translation>显示全部 %1 个</translation></message>
+  <message><source>Show fewer</source>
+    <translation>收起</translation></message>
+  <message><source>State</source>
+    <translation>状态</translation></message>
+  <message><source>Traffic</source>
+    <translation>流量</translation></message>
+  <message><source>Traffic, last %1</source>
+    <translation>流量（最近 %1）</translation></message>
+</context>
+<context>
+  <name>ui::clusters::ClustersPage</name>
+  <message><source>Add a connection or start a local cluster, and this page shows how each one is.</source>
+    <translation>添加连接或启动本地集群后，此页面会显示每个集群的状况。</translation></message>
+  <message><source>All clusters</source>
+    <translation>所有集群</translation></message>
+  <message><source>Connect all</source>
+    <translation>全部连接</translation></message>
+  <message><source>Connect to every saved cluster that is not connected</source>
+    <translation>连接所有已保存但未连接的集群</translation></message>
+  <message><source>No cluster is left to connect</source>
+    <translation>没有待连接的集群</translation></message>
+  <message><source>There are no clusters yet</source>
+    <translation>还没有集群</translation></message>
+</context>
+<context>
+  <name>ui::clusters::WatchingCard</name>
+  <message><source>%1 has alert rules.</source>
+    <translation>%1 有告警规则。</translation></message>
+  <message><source>%1 of %2 clusters have alert rules.</source>
+    <translation>%2 个集群中有 %1 个设有告警规则。</translation></message>
+  <message><source>Alerts</source>
+    <translation>告警</translation></message>
+  <message><source>It watches only clusters with alert rules, and none has any.</source>
+    <translation>Samsa 只观察设有告警规则的集群，而目前没有这样的集群。</translation></message>
+  <message><source>Keep watching when this window is closed</source>
+    <translation>关闭此窗口后继续观察</translation></message>
+  <message><source>No cluster has alert rules.</source>
+    <translation>没有集群设有告警规则。</translation></message>
+  <message><source>Samsa asks whether to keep watching when you close this window.</source>
+    <translation>关闭此窗口时，Samsa 会询问是否继续观察。</translation></message>
+  <message><source>Samsa keeps watching when this window is closed.</source>
+    <translation>关闭此窗口后，Samsa 会继续观察。</translation></message>
+  <message><source>Samsa stops watching when this window is closed.</source>
+    <translation>关闭此窗口后，Samsa 会停止观察。</translation></message>
+  <message><source>no rules</source>
+    <translation>无规则</translation></message>
 </context>
 <context>
   <name>ui::compose::ComposePage</name>
@@ -26159,8 +26329,6 @@
 </context>
 <context>
   <name>ui::groups::AlertDialog</name>
-  <message numerus="yes"><source>%1 message(s)</source>
-    <translation><numerusform>%1 条消息</numerusform></translation></message>
   <message><source>5 min, 30 s, 0</source>
     <translation>5 min, 30 s, 0</translation></message>
   <message><source>Based on</source>
@@ -26175,31 +26343,23 @@
     <translation>积压告警</translation></message>
   <message><source>More than</source>
     <translation>超过</translation></message>
-  <message><source>Notifies you as soon as the lag is more than %1.</source>
-    <translation>积压一旦超过 %1 就通知您。</translation></message>
-  <message><source>Notifies you when the lag has been more than %1 for %2.</source>
-    <translation>积压超过 %1 并持续 %2 时通知您。</translation></message>
   <message><source>Remove</source>
     <translation>移除</translation></message>
-  <message><source>Samsa notifies you when %1 falls behind, and again when it has caught up. Samsa must be running and connected to the cluster.</source>
-    <translation>Samsa 会在 %1 落后时通知您，追上后再次通知。Samsa 必须正在运行并已连接到集群。</translation></message>
+  <message><source>Samsa notifies you when %1 falls behind, and again when it has caught up.</source>
+    <translation>%1 落后时，Samsa 会通知您，追上后会再次通知。</translation></message>
   <message><source>Set alert</source>
     <translation>设置告警</translation></message>
-  <message><source>The group has caught up when the lag stays at or below %1.</source>
-    <translation>积压保持在 %1 或以下时，视为该组已追上。</translation></message>
+  <message><source>The alert fires at a lag of %1.</source>
+    <translation>告警在积压%1 时触发。</translation></message>
   <message><source>age of the oldest unread message</source>
     <translation>最早未读消息的存在时长</translation></message>
   <message><source>unread messages</source>
     <translation>未读消息数</translation></message>
 </context>
 <context>
-  <name>ui::groups::DiagnosisCard</name>
-  <message><source>Catches up</source>
-    <translation>预计追上</translation></message>
+  <name>ui::groups::CauseCard</name>
   <message><source>Diagnosis</source>
     <translation>诊断</translation></message>
-  <message><source>Lag</source>
-    <translation>积压</translation></message>
   <message><source>Next step</source>
     <translation>下一步</translation></message>
   <message><source>Open the topic</source>
@@ -26216,18 +26376,10 @@
     <translation>显示主题的分区</translation></message>
   <message><source>Show the transaction</source>
     <translation>显示事务</translation></message>
-  <message><source>Unread messages expire</source>
-    <translation>未读消息过期</translation></message>
-  <message><source>as of %1</source>
-    <translation>截至 %1</translation></message>
-  <message><source>falling by %1</source>
-    <translation>以 %1 下降</translation></message>
-  <message><source>growing by %1</source>
-    <translation>以 %1 增长</translation></message>
-  <message><source>steady</source>
-    <translation>平稳</translation></message>
-  <message><source>unread messages</source>
-    <translation>未读消息数</translation></message>
+  <message><source>Undo the change…</source>
+    <translation>撤销变更…</translation></message>
+  <message><source>Why</source>
+    <translation>原因</translation></message>
 </context>
 <context>
   <name>ui::groups::EventLanes</name>
@@ -26248,10 +26400,8 @@
   <name>ui::groups::EvidenceCard</name>
   <message><source>%1, %2</source>
     <translation>%1，%2</translation></message>
-  <message><source>%1, partition %2</source>
-    <translation>%1，分区 %2</translation></message>
-  <message><source>%1, partition %2, offset %3, %4</source>
-    <translation>%1，分区 %2，偏移量 %3，%4</translation></message>
+  <message><source>%1, %2, %3</source>
+    <translation>%1，%2，%3</translation></message>
   <message><source>(masked)</source>
     <translation>（已脱敏）</translation></message>
   <message><source>Fields</source>
@@ -26266,12 +26416,12 @@
     <translation>打开</translation></message>
   <message><source>Open it to see all fields.</source>
     <translation>打开该消息可查看所有字段。</translation></message>
-  <message><source>Reading messages</source>
-    <translation>正在读取消息</translation></message>
+  <message><source>Partition %1 could not be read</source>
+    <translation>无法读取分区 %1</translation></message>
+  <message><source>Reading partition %1</source>
+    <translation>正在读取分区 %1</translation></message>
   <message><source>Skip it…</source>
     <translation>跳过…</translation></message>
-  <message><source>The messages could not be read</source>
-    <translation>无法读取消息</translation></message>
   <message><source>This is the first message that is not committed. If the consumer commits in batches, the cause may be a later one.</source>
     <translation>这是第一条未提交的消息。如果消费者按批次提交，原因可能是之后的某条消息。</translation></message>
   <message><source>Value</source>
@@ -26282,6 +26432,43 @@
     <translation>null</translation></message>
   <message><source>null (tombstone)</source>
     <translation>null（墓碑消息）</translation></message>
+  <message><source>offset %1</source>
+    <translation>偏移量 %1</translation></message>
+</context>
+<context>
+  <name>ui::groups::GroupHeadlineCard</name>
+  <message><source>%1 %2, %3.</source><comment>Catches up, in about 5 min, at the current rates</comment>
+    <translation>%1：%2，%3。</translation></message>
+  <message><source>Behind</source>
+    <translation>落后</translation></message>
+  <message><source>Catches up</source>
+    <translation>预计追上</translation></message>
+  <message><source>Lag</source>
+    <translation>积压</translation></message>
+  <message><source>Stuck since %1 on a message in %2 that cannot be decoded.</source>
+    <translation>自 %1 起卡在 %2 中一条无法解码的消息上。</translation></message>
+  <message><source>Stuck since %1 on a message in %2 that has a new field.</source>
+    <translation>自 %1 起卡在 %2 中一条含有新字段的消息上。</translation></message>
+  <message><source>Stuck since %1 on a message in %2 that has another format.</source>
+    <translation>自 %1 起卡在 %2 中一条格式不同的消息上。</translation></message>
+  <message><source>Stuck since %1 on a message in %2 that has another schema.</source>
+    <translation>自 %1 起卡在 %2 中一条 Schema 不同的消息上。</translation></message>
+  <message><source>Stuck since %1 on a message in %2 that has no key.</source>
+    <translation>自 %1 起卡在 %2 中一条没有键的消息上。</translation></message>
+  <message><source>Stuck since %1 on a message in %2 that is unusually large.</source>
+    <translation>自 %1 起卡在 %2 中一条异常大的消息上。</translation></message>
+  <message><source>Stuck since %1 on a message in %2 that lacks a field.</source>
+    <translation>自 %1 起卡在 %2 中一条缺少字段的消息上。</translation></message>
+  <message><source>Stuck since %1 on a message in %2 with a field of another type.</source>
+    <translation>自 %1 起卡在 %2 中一条字段类型不同的消息上。</translation></message>
+  <message><source>Stuck since %1 on a tombstone in %2.</source>
+    <translation>自 %1 起卡在 %2 中的一条墓碑消息上。</translation></message>
+  <message><source>Summary</source>
+    <translation>摘要</translation></message>
+  <message><source>Unread messages expire</source>
+    <translation>未读消息过期</translation></message>
+  <message><source>at least %1</source>
+    <translation>至少 %1</translation></message>
 </context>
 <context>
   <name>ui::groups::GroupView</name>
@@ -26301,6 +26488,8 @@
     <translation>它可能已被删除，或还没有成员。</translation></message>
   <message><source>It may still exist, because %1.</source>
     <translation>它可能仍然存在。原因：%1。</translation></message>
+  <message><source>Its offsets may also have expired, or been deleted.</source>
+    <translation>其偏移量也可能已过期或被删除。</translation></message>
   <message><source>Kafka cannot remove members of a %1 group</source>
     <translation>Kafka 无法移除 %1 组的成员</translation></message>
   <message><source>Lag by member</source>
@@ -26357,6 +26546,8 @@
     <translation>组 %1 不存在</translation></message>
   <message><source>They appear with the group's first commit.</source>
     <translation>组第一次提交后就会出现。</translation></message>
+  <message><source>This group has never committed.</source>
+    <translation>此组从未提交过。</translation></message>
   <message><source>Try again</source>
     <translation>重试</translation></message>
 </context>
@@ -26402,10 +26593,6 @@
     <translation>还没有消费者组</translation></message>
   <message><source>No group matches the filter.</source>
     <translation>没有符合筛选条件的组。</translation></message>
-  <message><source>Notifies you as soon as the lag is more than %1.</source>
-    <translation>积压一旦超过 %1 就通知您。</translation></message>
-  <message><source>Notifies you when the lag has been more than %1 for %2.</source>
-    <translation>积压超过 %1 并持续 %2 时通知您。</translation></message>
   <message numerus="yes"><source>Now %1 message(s) behind.</source>
     <translation><numerusform>当前落后 %1 条消息。</numerusform></translation></message>
   <message><source>Open a share or streams group first</source>
@@ -26430,6 +26617,8 @@
     <translation>显示此组的 ACL</translation></message>
   <message><source>Show the details of a share or streams group</source>
     <translation>显示共享组或 Streams 组的详情</translation></message>
+  <message><source>The alert fires at a lag of %1.</source>
+    <translation>告警在积压%1 时触发。</translation></message>
   <message><source>The cluster is not connected</source>
     <translation>集群未连接</translation></message>
   <message><source>There is nothing to undo</source>
@@ -26449,14 +26638,12 @@
 </context>
 <context>
   <name>ui::groups::HappenedList</name>
-  <message><source>Samsa found no changes or problems in this period.</source>
-    <translation>Samsa 在此时间段内未发现变更或问题。</translation></message>
-  <message><source>Samsa has data for only a part of this period, and found no changes or problems in it.</source>
-    <translation>Samsa 只有此时间段的部分数据，其中未发现变更或问题。</translation></message>
-  <message><source>Samsa has data for only a part of this period, so more may have happened.</source>
-    <translation>Samsa 只有此时间段的部分数据，因此可能还发生过其他事件。</translation></message>
-  <message><source>Samsa is still loading earlier events.</source>
-    <translation>Samsa 仍在加载早先的事件。</translation></message>
+  <message><source>Loading…</source>
+    <translation>正在加载…</translation></message>
+  <message><source>No earlier problems.</source>
+    <translation>此前没有问题。</translation></message>
+  <message><source>Samsa has data for only a part of this period.</source>
+    <translation>Samsa 只有此时间段的部分数据。</translation></message>
   <message><source>Show %1 more</source>
     <translation>再显示 %1 个</translation></message>
   <message><source>Show fewer</source>
@@ -26609,24 +26796,18 @@
     <translation>积压未知</translation></message>
   <message><source>No data for this period.</source>
     <translation>此时间段内没有数据。</translation></message>
-  <message><source>Reads unknown</source>
-    <translation>读取量未知</translation></message>
-  <message><source>This group has never committed, or its offsets are gone.</source>
-    <translation>此组从未提交过，或其偏移量已不存在。</translation></message>
   <message><source>Timeline</source>
     <translation>时间线</translation></message>
-  <message><source>Writes unknown</source>
-    <translation>写入量未知</translation></message>
   <message><source>Written and read</source>
     <translation>写入与读取</translation></message>
   <message><source>lag</source>
     <translation>积压</translation></message>
-  <message><source>lag in all topics</source>
-    <translation>所有主题的积压</translation></message>
   <message><source>messages</source>
     <translation>消息数</translation></message>
-  <message><source>messages per second</source>
-    <translation>每秒消息数</translation></message>
+  <message><source>per second</source>
+    <translation>条/秒</translation></message>
+  <message><source>per second, in %1</source>
+    <translation>条/秒（%1）</translation></message>
   <message><source>read</source>
     <translation>读取</translation></message>
   <message><source>written</source>
@@ -27786,12 +27967,22 @@
   <name>ui::localcluster::CloseDialog</name>
   <message numerus="yes"><source>%1 and %n more program(s)</source>
     <translation><numerusform>%1 及另外 %n 个程序</numerusform></translation></message>
+  <message><source>Alerts stop when Samsa quits. It can keep watching without its window, and notify you on this desktop.</source>
+    <translation>Samsa 退出后告警即停止。Samsa 可以在没有窗口的情况下继续观察，并在此桌面上通知您。</translation></message>
   <message><source>Cancel</source>
     <translation>取消</translation></message>
+  <message><source>Close the window</source>
+    <translation>关闭窗口</translation></message>
+  <message><source>Keep %1 running, and keep watching %2?</source>
+    <translation>让 %1 继续运行，并继续观察 %2？</translation></message>
   <message><source>Keep %1 running?</source>
     <translation>让 %1 继续运行？</translation></message>
   <message><source>Keep running</source>
     <translation>继续运行</translation></message>
+  <message><source>Keep watching</source>
+    <translation>继续观察</translation></message>
+  <message><source>Keep watching %1?</source>
+    <translation>继续观察 %1？</translation></message>
   <message><source>Remember my choice</source>
     <translation>记住我的选择</translation></message>
   <message><source>Still connected: %1. Clients stop working without the cluster.</source>
@@ -27800,6 +27991,8 @@
     <translation>停止集群</translation></message>
   <message><source>Stop the clusters</source>
     <translation>停止集群</translation></message>
+  <message><source>Stop watching</source>
+    <translation>停止观察</translation></message>
 </context>
 <context>
   <name>ui::localcluster::StartClusterDialog</name>
@@ -29087,28 +29280,34 @@
 </context>
 <context>
   <name>ui::overview::AttentionCard</name>
-  <message numerus="yes"><source>%Ln problem(s)</source>
-    <translation><numerusform>%Ln 个问题</numerusform></translation></message>
+  <message><source>%1: %2</source>
+    <translation>%1：%2</translation></message>
   <message><source>All known problems are muted</source>
     <translation>所有已知问题均已屏蔽</translation></message>
   <message><source>For a day</source>
     <translation>1 天</translation></message>
   <message><source>For an hour</source>
     <translation>1 小时</translation></message>
+  <message><source>It began at %1.</source>
+    <translation>开始于 %1。</translation></message>
+  <message><source>It began before %1, when Samsa was not watching.</source>
+    <translation>开始于 %1 之前，当时 Samsa 未在观察。</translation></message>
   <message><source>Mute</source>
     <translation>屏蔽</translation></message>
   <message><source>Needs attention</source>
     <translation>需要关注</translation></message>
-  <message><source>Not checked: %1</source>
-    <translation>未检查：%1</translation></message>
   <message><source>Not everything could be checked</source>
     <translation>部分内容未能检查</translation></message>
   <message><source>Nothing needs attention</source>
     <translation>没有需要关注的问题</translation></message>
+  <message><source>Samsa has not checked %1.</source>
+    <translation>Samsa 尚未检查：%1。</translation></message>
   <message><source>Show all %1</source>
     <translation>显示全部 %1 个</translation></message>
   <message><source>Show fewer</source>
     <translation>收起</translation></message>
+  <message><source>Show more</source>
+    <translation>显示更多</translation></message>
   <message><source>Still checking for problems…</source>
     <translation>仍在检查问题…</translation></message>
   <message><source>Unmute</source>
@@ -29117,10 +29316,8 @@
     <translation>直到各问题发生变化</translation></message>
   <message><source>Until it changes</source>
     <translation>直到发生变化</translation></message>
-  <message><source>since %1</source>
-    <translation>自 %1 起</translation></message>
-  <message><source>since at least %1</source>
-    <translation>至少自 %1 起</translation></message>
+  <message><source>the whole cluster</source>
+    <translation>整个集群</translation></message>
 </context>
 <context>
   <name>ui::overview::BrokersCard</name>
@@ -29197,12 +29394,16 @@
 </context>
 <context>
   <name>ui::overview::ChartCard</name>
+  <message numerus="yes"><source>%Ln left out</source>
+    <translation><numerusform>已略去 %Ln 个</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln more</source>
+    <translation><numerusform>另外 %Ln 个</numerusform></translation></message>
+  <message><source>Muted and abandoned groups would flatten the other lines, so the chart leaves out %1.</source>
+    <translation>已屏蔽和已废弃的组会压平其他曲线，因此图表略去了 %1。</translation></message>
   <message numerus="yes"><source>Sum of %Ln other(s)</source>
     <translation><numerusform>其他 %Ln 个的总和</numerusform></translation></message>
   <message><source>What the chart shows</source>
     <translation>图表显示的内容</translation></message>
-  <message numerus="yes"><source>Without %Ln muted or idle group(s)</source>
-    <translation><numerusform>不含 %Ln 个已屏蔽或空闲的组</numerusform></translation></message>
   <message numerus="yes"><source>Worst of %Ln other(s)</source>
     <translation><numerusform>其他 %Ln 个中的最差值</numerusform></translation></message>
   <message><source>broker %1</source>
@@ -29278,20 +29479,16 @@
 </context>
 <context>
   <name>ui::overview::HappenedCard</name>
-  <message><source>%1 to before %2</source>
-    <translation>%1 至 %2 之前</translation></message>
-  <message><source>Reconstructed from timestamps and commits</source>
-    <translation>根据时间戳和提交重建</translation></message>
+  <message><source>No earlier problems.</source>
+    <translation>此前没有问题。</translation></message>
   <message><source>Show %1 more</source>
     <translation>再显示 %1 个</translation></message>
   <message><source>Show fewer</source>
     <translation>收起</translation></message>
+  <message><source>Undo…</source>
+    <translation>撤销…</translation></message>
   <message><source>What happened</source>
     <translation>发生了什么</translation></message>
-  <message><source>before %1 to %2</source>
-    <translation>%1 之前至 %2</translation></message>
-  <message><source>before %1 to before %2</source>
-    <translation>%1 之前至 %2 之前</translation></message>
 </context>
 <context>
   <name>ui::overview::LeadershipStrip</name>
@@ -29697,81 +29894,6 @@
     <translation>使用整个主题</translation></message>
 </context>
 <context>
-  <name>ui::sending::EditsPanel</name>
-  <message><source>%1 is new: these messages do not have it yet.</source>
-    <translation>%1 是新增的：这些消息中还没有它。</translation></message>
-  <message><source>%1: %2.</source>
-    <translation>%1：%2。</translation></message>
-  <message numerus="yes"><source>%n message(s) cannot be changed like this.</source>
-    <translation><numerusform>%n 条消息无法这样修改。</numerusform></translation></message>
-  <message><source>12.5</source>
-    <translation>12.5</translation></message>
-  <message><source>About the preview</source>
-    <translation>关于预览</translation></message>
-  <message><source>Add a change</source>
-    <translation>添加修改</translation></message>
-  <message><source>After</source>
-    <translation>修改后</translation></message>
-  <message><source>As in conditions: value.amount, value.lines[*].sku, key, headers.source, timestamp</source>
-    <translation>写法与条件相同：value.amount、value.lines[*].sku、key、headers.source、timestamp</translation></message>
-  <message><source>Before</source>
-    <translation>修改前</translation></message>
-  <message><source>Change a field, the key or a header of every message</source>
-    <translation>修改每条消息的字段、键或消息头</translation></message>
-  <message><source>Compute</source>
-    <translation>计算</translation></message>
-  <message><source>Discard</source>
-    <translation>放弃</translation></message>
-  <message><source>Enter a value for %1. For an empty string, enter "".</source>
-    <translation>请输入 %1 的值。如需空字符串，请输入 ""。</translation></message>
-  <message><source>Enter the path to change, for example value.amount.</source>
-    <translation>请输入要修改的路径，例如 value.amount。</translation></message>
-  <message><source>Field</source>
-    <translation>字段</translation></message>
-  <message><source>Kind of change</source>
-    <translation>变更类型</translation></message>
-  <message><source>Message</source>
-    <translation>消息</translation></message>
-  <message><source>New value</source>
-    <translation>新值</translation></message>
-  <message><source>None of them has %1.</source>
-    <translation>它们都没有 %1。</translation></message>
-  <message><source>Path</source>
-    <translation>路径</translation></message>
-  <message numerus="yes"><source>Preview of %n message(s).</source>
-    <translation><numerusform>%n 条消息的预览。</numerusform></translation></message>
-  <message><source>Preview of the changes</source>
-    <translation>修改预览</translation></message>
-  <message numerus="yes"><source>Preview of the first %n message(s).</source>
-    <translation><numerusform>前 %n 条消息的预览。</numerusform></translation></message>
-  <message><source>Reading the first messages…</source>
-    <translation>正在读取最前面的消息…</translation></message>
-  <message><source>Remove</source>
-    <translation>移除</translation></message>
-  <message><source>Replace</source>
-    <translation>替换</translation></message>
-  <message><source>Replacement</source>
-    <translation>替换为</translation></message>
-  <message><source>SQL, such as amount * 100</source>
-    <translation>SQL，例如 amount * 100</translation></message>
-  <message><source>Set</source>
-    <translation>设置</translation></message>
-  <message><source>The first messages are shown here as they will be sent.</source>
-    <translation>此处按发送时的样子显示最前面的消息。</translation></message>
-  <message><source>There are no messages.</source>
-    <translation>没有消息。</translation></message>
-  <message><source>new text</source>
-    <translation>新文本</translation></message>
-  <message><source>no change</source>
-    <translation>无变化</translation></message>
-  <message><source>old text</source>
-    <translation>原文本</translation></message>
-  <message><source>removed</source>
-    <translation>已移除</translation></message>
-  <message><source>value.amount</source>
-    <translation>value.amount</translation></message>
-</context>
-<context>
   <name>ui::replay::FilePreview</name>
   <message><source>, %1 without a key</source>
     <translation>，%1 条没有键</translation></message>
@@ -29934,38 +30056,6 @@
     <translation>分区 %1，偏移量 %2</translation></message>
 </context>
 <context>
-  <name>ui::sending::PartitionerField</name>
-  <message><source>/s</source>
-    <translation>/秒</translation></message>
-  <message><source>Detect from keys</source>
-    <translation>根据键检测</translation></message>
-  <message><source>Detected %1</source>
-    <translation>检测到 %1</translation></message>
-  <message><source>It is detected for each topic separately.</source>
-    <translation>每个主题单独检测。</translation></message>
-  <message><source>Keep partitions</source>
-    <translation>保持原分区</translation></message>
-  <message><source>Messages per second</source>
-    <translation>每秒消息数</translation></message>
-  <message><source>No rate limit</source>
-    <translation>不限速</translation></message>
-  <message><source>Partitioner</source>
-    <translation>分区器</translation></message>
-  <message><source>The maximum number of messages to send per second. You can change it while they are being sent.</source>
-    <translation>每秒最多发送的消息数。发送过程中也可以更改。</translation></message>
-</context>
-<context>
-  <name>ui::sending::PlanCard</name>
-  <message><source>Plan</source>
-    <translation>计划</translation></message>
-  <message><source>Result</source>
-    <translation>结果</translation></message>
-  <message><source>updates as groups read</source>
-    <translation>随各组的读取而更新</translation></message>
-  <message><source>updates as you type</source>
-    <translation>随输入更新</translation></message>
-</context>
-<context>
   <name>ui::replay::ReplayPage</name>
   <message><source>%1 is not connected.</source>
     <translation>%1 未连接。</translation></message>
@@ -30110,21 +30200,6 @@
     <translation>引用</translation></message>
   <message><source>unknown</source>
     <translation>未知</translation></message>
-</context>
-<context>
-  <name>ui::sending::TargetTopicField</name>
-  <message><source>Create topic</source>
-    <translation>创建主题</translation></message>
-  <message><source>New topic</source>
-    <translation>新主题</translation></message>
-  <message><source>The topic does not exist. Create it before the messages are sent.</source>
-    <translation>该主题不存在。在发送消息之前创建它。</translation></message>
-  <message><source>To topic</source>
-    <translation>目标主题</translation></message>
-  <message><source>Topic</source>
-    <translation>主题</translation></message>
-  <message><source>Topics with the same names</source>
-    <translation>同名主题</translation></message>
 </context>
 <context>
   <name>ui::schemas::CellTable</name>
@@ -30578,6 +30653,128 @@
     <translation>无</translation></message>
 </context>
 <context>
+  <name>ui::sending::EditsPanel</name>
+  <message><source>%1 is new: these messages do not have it yet.</source>
+    <translation>%1 是新增的：这些消息中还没有它。</translation></message>
+  <message><source>%1: %2.</source>
+    <translation>%1：%2。</translation></message>
+  <message numerus="yes"><source>%n message(s) cannot be changed like this.</source>
+    <translation><numerusform>%n 条消息无法这样修改。</numerusform></translation></message>
+  <message><source>12.5</source>
+    <translation>12.5</translation></message>
+  <message><source>About the preview</source>
+    <translation>关于预览</translation></message>
+  <message><source>Add a change</source>
+    <translation>添加修改</translation></message>
+  <message><source>After</source>
+    <translation>修改后</translation></message>
+  <message><source>As in conditions: value.amount, value.lines[*].sku, key, headers.source, timestamp</source>
+    <translation>写法与条件相同：value.amount、value.lines[*].sku、key、headers.source、timestamp</translation></message>
+  <message><source>Before</source>
+    <translation>修改前</translation></message>
+  <message><source>Change a field, the key or a header of every message</source>
+    <translation>修改每条消息的字段、键或消息头</translation></message>
+  <message><source>Compute</source>
+    <translation>计算</translation></message>
+  <message><source>Discard</source>
+    <translation>放弃</translation></message>
+  <message><source>Enter a value for %1. For an empty string, enter "".</source>
+    <translation>请输入 %1 的值。如需空字符串，请输入 ""。</translation></message>
+  <message><source>Enter the path to change, for example value.amount.</source>
+    <translation>请输入要修改的路径，例如 value.amount。</translation></message>
+  <message><source>Field</source>
+    <translation>字段</translation></message>
+  <message><source>Kind of change</source>
+    <translation>变更类型</translation></message>
+  <message><source>Message</source>
+    <translation>消息</translation></message>
+  <message><source>New value</source>
+    <translation>新值</translation></message>
+  <message><source>None of them has %1.</source>
+    <translation>它们都没有 %1。</translation></message>
+  <message><source>Path</source>
+    <translation>路径</translation></message>
+  <message numerus="yes"><source>Preview of %n message(s).</source>
+    <translation><numerusform>%n 条消息的预览。</numerusform></translation></message>
+  <message><source>Preview of the changes</source>
+    <translation>修改预览</translation></message>
+  <message numerus="yes"><source>Preview of the first %n message(s).</source>
+    <translation><numerusform>前 %n 条消息的预览。</numerusform></translation></message>
+  <message><source>Reading the first messages…</source>
+    <translation>正在读取最前面的消息…</translation></message>
+  <message><source>Remove</source>
+    <translation>移除</translation></message>
+  <message><source>Replace</source>
+    <translation>替换</translation></message>
+  <message><source>Replacement</source>
+    <translation>替换为</translation></message>
+  <message><source>SQL, such as amount * 100</source>
+    <translation>SQL，例如 amount * 100</translation></message>
+  <message><source>Set</source>
+    <translation>设置</translation></message>
+  <message><source>The first messages are shown here as they will be sent.</source>
+    <translation>此处按发送时的样子显示最前面的消息。</translation></message>
+  <message><source>There are no messages.</source>
+    <translation>没有消息。</translation></message>
+  <message><source>new text</source>
+    <translation>新文本</translation></message>
+  <message><source>no change</source>
+    <translation>无变化</translation></message>
+  <message><source>old text</source>
+    <translation>原文本</translation></message>
+  <message><source>removed</source>
+    <translation>已移除</translation></message>
+  <message><source>value.amount</source>
+    <translation>value.amount</translation></message>
+</context>
+<context>
+  <name>ui::sending::PartitionerField</name>
+  <message><source>/s</source>
+    <translation>/秒</translation></message>
+  <message><source>Detect from keys</source>
+    <translation>根据键检测</translation></message>
+  <message><source>Detected %1</source>
+    <translation>检测到 %1</translation></message>
+  <message><source>It is detected for each topic separately.</source>
+    <translation>每个主题单独检测。</translation></message>
+  <message><source>Keep partitions</source>
+    <translation>保持原分区</translation></message>
+  <message><source>Messages per second</source>
+    <translation>每秒消息数</translation></message>
+  <message><source>No rate limit</source>
+    <translation>不限速</translation></message>
+  <message><source>Partitioner</source>
+    <translation>分区器</translation></message>
+  <message><source>The maximum number of messages to send per second. You can change it while they are being sent.</source>
+    <translation>每秒最多发送的消息数。发送过程中也可以更改。</translation></message>
+</context>
+<context>
+  <name>ui::sending::PlanCard</name>
+  <message><source>Plan</source>
+    <translation>计划</translation></message>
+  <message><source>Result</source>
+    <translation>结果</translation></message>
+  <message><source>updates as groups read</source>
+    <translation>随各组的读取而更新</translation></message>
+  <message><source>updates as you type</source>
+    <translation>随输入更新</translation></message>
+</context>
+<context>
+  <name>ui::sending::TargetTopicField</name>
+  <message><source>Create topic</source>
+    <translation>创建主题</translation></message>
+  <message><source>New topic</source>
+    <translation>新主题</translation></message>
+  <message><source>The topic does not exist. Create it before the messages are sent.</source>
+    <translation>该主题不存在。在发送消息之前创建它。</translation></message>
+  <message><source>To topic</source>
+    <translation>目标主题</translation></message>
+  <message><source>Topic</source>
+    <translation>主题</translation></message>
+  <message><source>Topics with the same names</source>
+    <translation>同名主题</translation></message>
+</context>
+<context>
   <name>ui::settings::SettingsPage</name>
   <message numerus="yes"><source>%n read-only</source>
     <translation><numerusform>%n 项只读</numerusform></translation></message>
@@ -30852,8 +31049,6 @@
   <name>ui::shell::MainWindow</name>
   <message><source>%1 - Samsa</source>
     <translation>%1 - Samsa</translation></message>
-  <message><source>%1 · production</source>
-    <translation>%1 · 生产环境</translation></message>
   <message><source>&amp;Cluster</source>
     <translation>集群(&amp;C)</translation></message>
   <message><source>&amp;File</source>
@@ -30872,6 +31067,8 @@
     <translation>关于 Samsa</translation></message>
   <message><source>Add a connection</source>
     <translation>添加连接</translation></message>
+  <message><source>All clusters</source>
+    <translation>所有集群</translation></message>
   <message><source>All commands</source>
     <translation>所有命令</translation></message>
   <message><source>Back</source>
@@ -31078,18 +31275,28 @@
   <name>ui::shell::Sidebar</name>
   <message><source>%1 (pinned)</source>
     <translation>%1（已固定）</translation></message>
+  <message><source>%1 of %2 connected</source>
+    <translation>已连接 %1/%2</translation></message>
+  <message><source>%1 · production</source>
+    <translation>%1 · 生产环境</translation></message>
   <message><source>%1: %2</source>
     <translation>%1：%2</translation></message>
+  <message numerus="yes"><source>%1; %Ln problem(s) in other clusters</source>
+    <translation><numerusform>%1；其他集群中有 %Ln 个问题</numerusform></translation></message>
   <message numerus="yes"><source>%Ln problem(s)</source>
     <translation><numerusform>%Ln 个问题</numerusform></translation></message>
   <message><source>Add one to begin</source>
     <translation>添加一个以开始</translation></message>
+  <message><source>All clusters</source>
+    <translation>所有集群</translation></message>
   <message><source>Choose one</source>
     <translation>请选择一个</translation></message>
   <message><source>Manage %1</source>
     <translation>管理 %1</translation></message>
   <message><source>No cluster</source>
     <translation>没有集群</translation></message>
+  <message><source>Overview</source>
+    <translation>概览</translation></message>
   <message><source>Pages and topics</source>
     <translation>页面和主题</translation></message>
   <message><source>Pin</source>
@@ -31986,20 +32193,12 @@
     <translation>本地 %1</translation></message>
   <message numerus="yes"><source>%1 message(s)</source>
     <translation><numerusform>%1 条消息</numerusform></translation></message>
-  <message><source>%1 now</source>
-    <translation>当前 %1</translation></message>
   <message numerus="yes"><source>%Ln partition(s)</source>
     <translation><numerusform>%Ln 个分区</numerusform></translation></message>
   <message><source>Kafka does not report remote sizes</source>
     <translation>Kafka 不报告远程数据的大小</translation></message>
   <message><source>Loading…</source>
     <translation>正在加载…</translation></message>
-  <message><source>Messages per second</source>
-    <translation>每秒消息数</translation></message>
-  <message><source>Messages per second in %1</source>
-    <translation>%1 的每秒消息数</translation></message>
-  <message><source>No traffic was recorded in this period.</source>
-    <translation>此时间段内没有记录到流量。</translation></message>
   <message><source>Older messages are in remote storage.</source>
     <translation>较早的消息位于远程存储中。</translation></message>
   <message><source>Partitions</source>
