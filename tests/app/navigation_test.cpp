@@ -52,7 +52,7 @@ private slots:
         for (const auto& spec : pages.entries())
             if (spec.make && pages.sidebarEntryOf(spec.kind) == nullptr)
                 outside.append(spec.kind);
-        QCOMPARE(outside.join(u' '), u"trace manual welcome gallery"_s);
+        QCOMPARE(outside.join(u' '), u"trace manual clusters welcome gallery"_s);
     }
 
     void subTabsDependOnThePlace() {
