@@ -226,8 +226,10 @@ bool looksRecovered(const Problem& problem, const Diagnosis& diagnosis, const Gr
         return hasLeftStandstill(problem, record, isHarmless ? problem.startMs : record.nowMs - kStandstillMs);
     if (problem.kind == Problem::Kind::Rebalancing)
         return isHarmless;
-    const bool isCatchingUp = finding.figures[u"reason"].toString() == u"catching-up";
-    return (isHarmless && !isCatchingUp) || hasLagComeDown(problem, diagnosis, record);
+    const QString reason = finding.figures[u"reason"].toString();
+    // A lag that is higher than ever has not recovered, even if the group has worked off such waves before.
+    const bool isStillRising = reason == u"waves" && static_cast<double>(diagnosis.lag.value) > problem.amount;
+    return (isHarmless && reason != u"catching-up" && !isStillRising) || hasLagComeDown(problem, diagnosis, record);
 }
 
 /// Whether the record should keep its kind and cause, although the diagnosis now names others.

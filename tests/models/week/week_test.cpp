@@ -472,7 +472,7 @@ class WeekTest : public QObject {
 private slots:
     void samsaNeverContradictsTheModel_data() {
         QTest::addColumn<int>("seed");
-        QList<int> seeds{2, 4};
+        QList<int> seeds{1003, 1013}; // A break cuts the hourly job's run, and a slowdown looks like a wave.
         if (qEnvironmentVariableIsSet("SAMSA_SEEDS")) {
             seeds.resize(qEnvironmentVariableIntValue("SAMSA_SEEDS"));
             std::iota(seeds.begin(), seeds.end(), std::max(1, qEnvironmentVariableIntValue("SAMSA_FIRST_SEED")));
