@@ -3,6 +3,7 @@
 #include "models/base/names.h"
 #include "models/changes/cluster_reads.h"
 #include "models/changes/command_notes.h"
+#include "models/inventory/cluster_keys.h"
 #include "models/inventory/compare.h"
 #include "models/inventory/text.h"
 #include "models/providers/provider_admin.h"
@@ -122,6 +123,7 @@ struct ChangeFinder::Private {
         if (hasAuthorizer) // The check reads the log directories, which are as large again.
             reading.bytes[kTopicsPart] *= 2;
         brokers = reading.metadata.brokers;
+        clusterId = reading.metadata.clusterId;
         const Values& listed = reading.parts[kTopicsPart];
         topics = listed.keys();
         topics.removeIf(isInternalTopic);
@@ -163,11 +165,11 @@ struct ChangeFinder::Private {
             sinceMs = std::min(sinceMs, seen.value(*part, sinceMs));
         audit::AuditLog log(profile);
         (void)changes::takeCommandNotes(log);
-        const QStringList addresses = cluster.config.servers() << cluster.config.bootstrapServers;
-        const auto entries = TRY(
-            log.find({.clusterKey = cluster.key, .addresses = addresses, .sinceMs = sinceMs - kAuditLeadMs}).result());
+        sinceMs -= kAuditLeadMs;
+        const QStringList keys = TRY(auditKeysOf(*profile, cluster.config, clusterId, brokers, sinceMs));
+        const auto entries = TRY(log.find({.clusterKey = cluster.key, .addresses = keys, .sinceMs = sinceMs}).result());
         for (const auto& entry : entries)
-            if (const auto change = OwnChange::of(entry))
+            if (const auto change = OwnChange::of(entry, entry.clusterKey != cluster.key))
                 own.append(*change);
         std::ranges::sort(own, {}, [](const OwnChange& each) { return each.entry().id; });
         return {};
@@ -284,6 +286,7 @@ struct ChangeFinder::Private {
     QList<OwnChange> own = {};
     QStringList topics = {}; ///< Without the internal ones.
     QList<client::Node> brokers = {};
+    QString clusterId = {};
     bool hasAuthorizer = true;
     Values defaults = {};
     QHash<QString, qint64> askedMs = {}; ///< By part.

@@ -1,11 +1,12 @@
 #include "models/inventory/change_store.h"
 
-#include "models/inventory/inventory.h"
+#include "models/inventory/inventory_store.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <QSet>
+#include <algorithm>
 
 namespace models::inventory {
 
@@ -51,10 +52,15 @@ ClusterChange::Item restoredItem(const QJsonObject& json) {
     return item;
 }
 
-QByteArray storedChange(const ClusterChange& change) {
+/// `topics` is that part of the inventory.
+QByteArray storedChange(const ClusterChange& change, const Values& topics) {
     QJsonArray items;
-    for (const auto& item : change.items)
-        items.append(storedItem(item));
+    for (const auto& item : change.items) {
+        QJsonObject stored = storedItem(item);
+        if (change.kind == ClusterChange::Kind::TopicSetting && topics.value(item.subject) != kHiddenValue)
+            stored.insert(u"topicId"_s, shapeIn(topics.value(item.subject)).id);
+        items.append(stored);
+    }
     const QJsonObject json{{u"kind"_s, static_cast<int>(change.kind)},
                            {u"items"_s, items},
                            {u"watched"_s, change.wasWatched},
@@ -63,9 +69,13 @@ QByteArray storedChange(const ClusterChange& change) {
     return qCompress(QJsonDocument(json).toJson(QJsonDocument::Compact));
 }
 
+QJsonObject jsonIn(const QVariant& data) {
+    return QJsonDocument::fromJson(qUncompress(data.toByteArray())).object();
+}
+
 /// `row` has the ID and the data. It returns nothing if they are damaged, or of a kind that this version does not know.
 std::optional<ClusterChange> restoredChange(const store::Row& row) {
-    const QJsonObject json = QJsonDocument::fromJson(qUncompress(row[1].toByteArray())).object();
+    const QJsonObject json = jsonIn(row[1]);
     const int kind = json[u"kind"].toInt(-1);
     const QJsonArray items = json[u"items"].toArray();
     if (kind < 0 || kind > static_cast<int>(ClusterChange::Kind::Quota) || items.isEmpty())
@@ -101,14 +111,20 @@ void join(ClusterChange& change, const ClusterChange& other) {
     change.canUndo = change.canUndo || other.canUndo;
 }
 
-QSet<Place> placesOf(const ClusterChange& change) {
-    QSet<Place> places;
-    for (const auto& item : change.items)
-        places.insert(placeOf(change.kind, item));
-    return places;
+} // namespace
+
+void LaterChanges::add(const ClusterChange& change) {
+    for (const auto& item : change.items) {
+        m_places.insert(placeOf(change.kind, item));
+        if (change.kind == ClusterChange::Kind::TopicDeleted || change.kind == ClusterChange::Kind::TopicRecreated)
+            m_deletedTopics.insert(item.subject);
+    }
 }
 
-} // namespace
+bool LaterChanges::supersede(ClusterChange::Kind kind, const ClusterChange::Item& item) const {
+    return m_places.contains(placeOf(kind, item)) ||
+           (kind == ClusterChange::Kind::TopicSetting && m_deletedTopics.contains(item.subject));
+}
 
 Result<void> ChangeStore::add(const QList<ClusterChange>& changes) {
     if (changes.isEmpty())
@@ -125,45 +141,42 @@ Result<void> ChangeStore::add(const QList<ClusterChange>& changes) {
         else
             acts.insert(act, change);
     }
-    for (const auto& [act, change] : acts.asKeyValueRange())
-        TRY(addAct(act, change));
+    const Part topics = TRY(InventoryStore(m_connection, m_cluster).part(kTopicsPart)).value_or(Part());
+    for (auto it = acts.begin(); it != acts.end(); ++it) {
+        spanItems(*it);
+        TRY(m_connection.execute("INSERT INTO cluster_change(cluster, act, to_ms, data) VALUES(?,?,?,?)",
+                                 {m_cluster, it.key(), it->toMs, storedChange(*it, topics.values)}));
+    }
     return m_connection.execute("DELETE FROM cluster_change WHERE id IN (SELECT id FROM cluster_change WHERE "
                                 "cluster=? ORDER BY to_ms DESC LIMIT -1 OFFSET ?)",
                                 {m_cluster, kChangesMax});
-}
-
-Result<void> ChangeStore::addAct(const QString& act, ClusterChange change) {
-    spanItems(change);
-    const auto rows = TRY(m_connection.query(
-        "SELECT id, data FROM cluster_change WHERE cluster=? AND to_ms>=? AND act=? ORDER BY to_ms DESC LIMIT 1",
-        {m_cluster, change.fromMs, act}));
-    auto earlier = rows.isEmpty() ? std::nullopt : restoredChange(rows.first());
-    // After a break, the times of two acts meet although days may lie between them.
-    if (!earlier || !(change.wasWatched || change.fromMs <= earlier->fromMs) ||
-        placesOf(*earlier).intersects(placesOf(change)))
-        return m_connection.execute("INSERT INTO cluster_change(cluster, act, to_ms, data) VALUES(?,?,?,?)",
-                                    {m_cluster, act, change.toMs, storedChange(change)});
-    join(*earlier, change);
-    spanItems(*earlier);
-    return m_connection.execute("UPDATE cluster_change SET to_ms=?, data=? WHERE id=?",
-                                {earlier->toMs, storedChange(*earlier), earlier->id});
 }
 
 Result<QList<ClusterChange>> ChangeStore::all() {
     const auto rows = TRY(m_connection.query(
         "SELECT id, data FROM cluster_change WHERE cluster=? ORDER BY to_ms DESC, id DESC", {m_cluster}));
     QList<ClusterChange> changes;
-    QSet<Place> changedLater;
+    LaterChanges later;
     for (const auto& row : rows) {
         auto change = restoredChange(row);
         if (!change)
             continue;
-        const QSet<Place> places = placesOf(*change);
-        change->canUndo = change->canUndo && !changedLater.contains(places);
-        changedLater += places;
+        const auto isSuperseded = [&](const ClusterChange::Item& item) { return later.supersede(change->kind, item); };
+        change->canUndo = change->canUndo && !std::ranges::all_of(change->items, isSuperseded);
+        later.add(*change);
         changes.append(*change);
     }
     return changes;
+}
+
+Result<Values> ChangeStore::topicIdsOf(qint64 id) {
+    const auto rows = TRY(m_connection.query("SELECT data FROM cluster_change WHERE id=?", {id}));
+    const QJsonArray items = jsonIn(rows.value(0).value(0)).value(u"items").toArray();
+    Values ids;
+    for (const QJsonValue item : items)
+        if (const QString topicId = item[u"topicId"].toString(); !topicId.isEmpty())
+            ids.insert(item[u"subject"].toString(), topicId);
+    return ids;
 }
 
 Result<QString> ChangeStore::version() {

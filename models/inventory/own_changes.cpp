@@ -18,13 +18,14 @@ using namespace Qt::StringLiterals;
 namespace {
 
 // The kinds of audit entries, by what they can do. The audit log is in English.
-const QStringList kCreatingKinds{u"CreateTopic"_s, u"ApplyState"_s, u"RestoreBackup"_s, u"OpenBackup"_s,
-                                 u"RunKsqlStatements"_s};
+const QStringList kCreatingKinds{u"CreateTopic"_s, u"ApplyState"_s, u"RestoreBackup"_s,
+                                 u"BringBack"_s,   u"OpenBackup"_s, u"RunKsqlStatements"_s};
 const QStringList kCopyingKinds{u"ReplayMessages"_s, u"SendMessages"_s}; ///< Their plans say if they create the topic.
 const QStringList kDeletingKinds{u"DeleteTopic"_s, u"ApplyState"_s, u"ResetApplication"_s, u"RunKsqlStatements"_s};
 const QStringList kGrowingKinds{u"AddPartitions"_s, u"ApplyState"_s};
 const QStringList kSettingKinds{u"AlterConfig"_s, u"AlterAcls"_s, u"AlterQuota"_s, u"GrantAccess"_s};
-const QStringList kBorrowingKinds{u"DeleteRecords"_s, u"RestoreBackup"_s}; ///< They alter settings while they run.
+/// They alter settings while they run.
+const QStringList kBorrowingKinds{u"DeleteRecords"_s, u"RestoreBackup"_s, u"BringBack"_s};
 const QStringList kReplacingKinds{u"ResetCluster"_s, u"RewindCluster"_s, u"DeleteCluster"_s};
 
 /// Brokers hear of a change a moment after the controller has accepted it.
@@ -51,7 +52,7 @@ QSet<QString> wordsOf(const audit::AuditEntry& entry) {
 
 } // namespace
 
-std::optional<OwnChange> OwnChange::of(const audit::AuditEntry& entry) {
+std::optional<OwnChange> OwnChange::of(const audit::AuditEntry& entry, bool hasOtherKey) {
     static const QStringList kinds = kCreatingKinds + kCopyingKinds + kDeletingKinds + kGrowingKinds + kSettingKinds +
                                      kBorrowingKinds + kReplacingKinds;
     if (entry.outcome == audit::Outcome::Refused || !kinds.contains(entry.kind))
@@ -59,6 +60,7 @@ std::optional<OwnChange> OwnChange::of(const audit::AuditEntry& entry) {
     const language::InEnglish english;
     OwnChange own;
     own.m_entry = entry;
+    own.m_hasOtherKey = hasOtherKey;
     own.m_linesAfter = valuesByLabel(entry.after);
     own.m_words = wordsOf(entry);
     own.readUndo(QJsonDocument::fromJson(entry.undo.toUtf8()).object());
@@ -70,6 +72,8 @@ void OwnChange::readUndo(const QJsonObject& undo) {
     for (const QJsonArray parts = undo[u"changes"].toArray(); const auto& part : parts)
         readUndo(part.toObject());
     const QString kind = undo[u"kind"].toString();
+    if (kind == u"BringBack") // The change has kept a copy of the messages that it removed.
+        return readUndo(undo[u"others"].toObject());
     if (kind == u"AlterConfig")
         return readSettings(undo);
     if (kind == u"AlterQuota")
@@ -118,8 +122,12 @@ void OwnChange::readQuota(const QJsonObject& undo) {
     }
 }
 
+bool OwnChange::isCertain() const {
+    return m_entry.outcome == audit::Outcome::Done && !m_hasOtherKey;
+}
+
 QList<Difference> OwnChange::certainDifferences() const {
-    return m_entry.outcome == audit::Outcome::Done ? m_differences.values() : QList<Difference>();
+    return isCertain() ? m_differences.values() : QList<Difference>();
 }
 
 bool OwnChange::replacesCluster() const {
@@ -163,7 +171,7 @@ bool OwnChange::explains(const ClusterChange& change) const {
     const auto& item = change.items.first();
     if (m_entry.endedMs != 0 && m_entry.endedMs < item.fromMs - kSettlingMs)
         return false;
-    const bool isRestore = m_entry.kind == u"RestoreBackup";
+    const bool isRestore = m_entry.kind == u"RestoreBackup" || m_entry.kind == u"BringBack";
     switch (change.kind) {
     case ClusterChange::Kind::TopicCreated:
     case ClusterChange::Kind::TopicRecreated:
@@ -178,7 +186,7 @@ bool OwnChange::explains(const ClusterChange& change) const {
     const Place place = placeOf(change.kind, item);
     // The certain differences are in the inventory already, so the same one has been made again by someone else.
     if (const auto own = m_differences.constFind(place); own != m_differences.cend())
-        return m_entry.outcome != audit::Outcome::Done && isSameValue(own->after, item.after);
+        return !isCertain() && isSameValue(own->after, item.after);
     if (isRestore && change.kind == ClusterChange::Kind::AclAdded)
         return m_words.contains(aclIn(item.subject).name);
     // A change that overwrites a secret, and a batch with a permanent step, have no undo to read.
@@ -190,7 +198,7 @@ bool OwnChange::explains(const ClusterChange& change) const {
 
 void OwnChange::sign(ClusterChange& change) const {
     change.auditId = m_entry.id;
-    change.canUndo = !m_entry.undo.isEmpty();
+    change.canUndo = !m_entry.undo.isEmpty() && !m_hasOtherKey; // An entry is undone under its own key.
     change.wasWatched = true;
     for (auto& item : change.items) {
         item.fromMs = m_entry.startedMs;

@@ -11,8 +11,9 @@ namespace models::inventory {
 /// One entry of the audit log that may have changed topics, settings, ACLs or quotas.
 class OwnChange {
 public:
-    /// Returns nothing for an entry that cannot have done so.
-    static std::optional<OwnChange> of(const audit::AuditEntry& entry);
+    /// Returns nothing for an entry that cannot have done so. An entry under another key of the cluster only claims
+    /// differences that the cluster shows, because two clusters may share an ID or an address.
+    static std::optional<OwnChange> of(const audit::AuditEntry& entry, bool hasOtherKey = false);
 
     [[nodiscard]] const audit::AuditEntry& entry() const { return m_entry; }
     /// The settings, ACLs and quotas that the entry has certainly changed, as far as it tells their values.
@@ -34,10 +35,12 @@ private:
     void readUndo(const QJsonObject& undo);
     void readSettings(const QJsonObject& undo);
     void readQuota(const QJsonObject& undo);
+    [[nodiscard]] bool isCertain() const;
     [[nodiscard]] bool creates(const QString& topic) const;
     [[nodiscard]] bool deletes(const QString& topic) const;
 
     audit::AuditEntry m_entry;
+    bool m_hasOtherKey = false;
     QHash<QString, QString> m_linesAfter; ///< The values after the change, by what the plan called them.
     QSet<QString> m_words;                ///< Every name that the entry mentions.
     QMap<Place, Difference> m_differences;

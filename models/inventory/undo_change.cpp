@@ -5,10 +5,13 @@
 #include "models/changes/batch_change.h"
 #include "models/changes/cluster_reads.h"
 #include "models/inventory/change_finder.h"
+#include "models/inventory/change_store.h"
 #include "models/inventory/change_words.h"
+#include "models/inventory/group_changes.h"
 #include "models/inventory/inventory_store.h"
 #include "models/inventory/text.h"
 #include "models/maintenance/alter_quota.h"
+#include "models/operations/harm.h"
 #include "models/operations/operation.h"
 #include "models/series/history.h"
 #include "models/topics/alter_config.h"
@@ -55,7 +58,30 @@ Result<Values> presentValues(Context& context, Kind kind, const Item& item) {
     return values;
 }
 
-Result<bool> isAsItWasLeft(Context& context, Kind kind, const Item& item) {
+/// A record, and what tells whether its items still stand.
+struct RecordToUndo {
+    ClusterChange change;
+    LaterChanges later = {};
+    Values topicIds = {};
+};
+
+Result<Values> presentTopicIds(Context& context) {
+    const auto metadata = TRY(changes::metadataOf(context));
+    Values ids;
+    for (const auto& topic : metadata.topics)
+        ids.insert(topic.name, topic.topicId);
+    return ids;
+}
+
+Result<bool> isAsItWasLeft(Context& context, const RecordToUndo& record, const Item& item) {
+    const Kind kind = record.change.kind;
+    if (record.later.supersede(kind, item))
+        return false;
+    if (const auto topicId = valueIn(record.topicIds, item.subject)) {
+        const Values ids = TRY(context.once(u"inventory-topic-ids"_s, [&] { return presentTopicIds(context); }));
+        if (ids.value(item.subject) != *topicId)
+            return false;
+    }
     const Place place = placeOf(kind, item);
     const Values values =
         TRY(context.once(u"inventory/"_s + place.first, [&] { return presentValues(context, kind, item); }));
@@ -112,7 +138,7 @@ QString whyPermanent(const ClusterChange& change) {
     return lacksValues ? Text::tr("the old value is a secret, which Samsa does not keep") : QString();
 }
 
-Result<ClusterChange> recordToUndo(Context& context, qint64 id, const QString& attempt) {
+Result<RecordToUndo> recordToUndo(Context& context, qint64 id, const QString& attempt) {
     const auto records = TRY(recordedChanges(context));
     const auto found = std::ranges::find(records, id, &ClusterChange::id);
     if (found == records.end())
@@ -126,17 +152,31 @@ Result<ClusterChange> recordToUndo(Context& context, qint64 id, const QString& a
     const Origin origin = TRY(history->database()->run<Origin>(readOrigin).result());
     if (origin.clusterId != TRY(changes::metadataOf(context)).clusterId)
         return fail(ErrorCode::ChangedMeanwhile, attempt, Text::tr("another cluster now answers at this address"));
-    return *found;
+    const auto readTopicIds = [key = context.cluster().key, id](store::Connection& connection) {
+        return ChangeStore(connection, key).topicIdsOf(id);
+    };
+    RecordToUndo record{*found};
+    record.topicIds = TRY(history->database()->run<Values>(readTopicIds).result());
+    for (auto newer = records.begin(); newer != found; ++newer)
+        record.later.add(*newer);
+    return record;
 }
 
-void addWordsOfUndo(const ClusterChange& change, const QStringList& skipped, operations::Plan& plan) {
-    plan.title = Text::tr("Undo: %1").arg(plan.title);
-    if (change.kind == Kind::TopicDeleted)
-        plan.warnings.prepend(Text::tr("The deleted messages and committed offsets will not return."));
-    const auto isAboutCleanup = [](const Item& item) {
-        return item.name.contains(u"retention.") || item.name.endsWith(u"cleanup.policy");
+/// Whether it has shortened a retention, or has turned on deletion or compaction.
+bool mayHaveRemovedMessages(Kind kind, const Item& item) {
+    const auto compacts = [&item](const std::optional<QString>& policy) {
+        return policy.value_or(item.defaultValue).contains(u"compact");
     };
-    if (std::ranges::any_of(change.items, isAboutCleanup))
+    return (item.name.endsWith(u"cleanup.policy") && compacts(item.after) && !compacts(item.before)) ||
+           affecting({.topics = {item.subject}}, {.kind = kind, .items = {item}}, {Effect::ExpiresSooner});
+}
+
+/// `items` are those that the plan takes back.
+void addWordsOfUndo(Kind kind, const QList<Item>& items, const QStringList& skipped, operations::Plan& plan) {
+    plan.title = Text::tr("Undo: %1").arg(plan.title);
+    if (kind == Kind::TopicDeleted)
+        plan.warnings.prepend(Text::tr("The deleted messages and committed offsets will not return."));
+    if (std::ranges::any_of(items, [kind](const Item& item) { return mayHaveRemovedMessages(kind, item); }))
         plan.warnings.append(Text::tr("Messages that have been deleted in the meantime will not return."));
     if (!skipped.isEmpty())
         plan.warnings.prepend(Text::tr("These stay as they are, because they have been changed again or their old "
@@ -164,11 +204,12 @@ QList<QStringList> UndoChange::commands() const {
 
 Result<operations::Plan> UndoChange::plan(Context& context) const {
     const QString attempt = Text::tr("undo change %1").arg(id);
-    const ClusterChange change = TRY(recordToUndo(context, id, attempt));
+    const RecordToUndo record = TRY(recordToUndo(context, id, attempt));
+    const ClusterChange& change = record.change;
     QList<Item> items;
     QStringList skipped;
     for (const auto& item : change.items) {
-        if (const bool stands = TRY(isAsItWasLeft(context, change.kind, item)); stands && item.before != kHiddenValue)
+        if (const bool stands = TRY(isAsItWasLeft(context, record, item)); stands && item.before != kHiddenValue)
             items.append(item);
         else
             skipped.append(whatOf(change.kind, item));
@@ -180,7 +221,10 @@ Result<operations::Plan> UndoChange::plan(Context& context) const {
     operations::Plan plan = TRY(inverse->plan(context));
     if (!plan.change)
         plan.change = inverse;
-    addWordsOfUndo(change, skipped, plan);
+    if (change.kind == Kind::TopicCreated && !plan.losses.isEmpty())
+        plan.harms.append({operations::HarmKind::DataLoss,
+                           Text::tr("Undoing the creation of a topic also deletes the messages written to it since.")});
+    addWordsOfUndo(change.kind, items, skipped, plan);
     return plan;
 }
 

@@ -21,6 +21,10 @@ class ChangeCommandsTest : public QObject {
     int m_lastId = 0;
 
     static tests::Outcome samsa(const QString& line) { return tests::samsa((line + u" -c dev --json"_s).split(u' ')); }
+    static tests::Outcome produce(const QString& topic) {
+        return tests::run(QStringLiteral(SAMSA_TEST_PROGRAM), {u"produce"_s, topic, u"-c"_s, u"dev"_s, u"-K"_s, u":"_s},
+                          "key:value\n");
+    }
     [[nodiscard]] QStringList loginOf(const QString& user) const {
         return {u"-b"_s, m_servers, u"-F"_s, u"%1/clusters/dev/security/%2.properties"_s.arg(m_home.path(), user)};
     }
@@ -78,6 +82,76 @@ private slots:
         QCOMPARE(newest()[u"summary"].toString(), u"retention.ms of orders went from 1 h to 7 days."_s);
         const auto twice = undo(change);
         QVERIFY2(twice.code != 0 && twice.out.contains("changed again"), twice.out.constData());
+    }
+
+    void aSettingThatWentAwayAndCameBackIsNotUndone() {
+        QList<QJsonObject> records;
+        for (const auto& value : {u"30d"_s, u"9d"_s, u"30d"_s}) {
+            VERIFY_EXIT(other(u"topic set orders retention.ms="_s + value), 0);
+            QTRY_COMPARE_WITH_TIMEOUT(news(), u"other topic-setting"_s, kPatienceMs);
+            records.append(newest());
+        }
+        QVERIFY(undo(records.first(), u"--plan"_s).out.contains("changed again"));
+        const auto planned = undo(records.last(), u"--plan"_s);
+        VERIFY_EXIT(planned, 0);
+        QVERIFY(!planned.out.contains("will not return")); // A longer retention has deleted nothing.
+    }
+
+    void undoingACreationDeletesNoMessagesUnasked() {
+        VERIFY_EXIT(other(u"topic create notes"_s), 0);
+        QTRY_COMPARE_WITH_TIMEOUT(news(), u"other topic-created"_s, kPatienceMs);
+        const QJsonObject change = newest();
+        QVERIFY(!undo(change, u"--plan"_s).out.contains("data-loss"));
+        VERIFY_EXIT(produce(u"notes"_s), 0);
+        const auto refused = undo(change);
+        QVERIFY2(refused.code != 0 && refused.out.contains("data-loss"), refused.out.constData());
+        VERIFY_EXIT(undo(change, u"--yes --allow data-loss"_s), 0);
+        QTRY_COMPARE_WITH_TIMEOUT(news(), u"samsa topic-deleted"_s, kPatienceMs);
+        newest();
+    }
+
+    void aSettingOfARecreatedTopicIsNotUndone() {
+        VERIFY_EXIT(other(u"topic create stock"_s), 0);
+        QTRY_COMPARE_WITH_TIMEOUT(news(), u"other topic-created"_s, kPatienceMs);
+        newest();
+        VERIFY_EXIT(other(u"topic set stock retention.ms=30d"_s), 0);
+        QTRY_COMPARE_WITH_TIMEOUT(news(), u"other topic-setting"_s, kPatienceMs);
+        const QJsonObject change = newest();
+        VERIFY_EXIT(other(u"topic delete stock"_s), 0);
+        VERIFY_EXIT(other(u"topic create stock --set retention.ms=30d"_s), 0);
+        const auto refused = undo(change);
+        QVERIFY2(refused.code != 0 && refused.out.contains("changed again"), refused.out.constData());
+        QTRY_COMPARE_WITH_TIMEOUT(news(), u"other topic-recreated"_s, kPatienceMs);
+        QVERIFY(newest(u"topic-setting"_s)[u"undo"].isNull());
+    }
+
+    void aChangeThatKeptACopyIsSamsasOwn() {
+        VERIFY_EXIT(produce(u"stock"_s), 0);
+        VERIFY_EXIT(produce(u"stock"_s), 0);
+        VERIFY_EXIT(samsa(u"topic set stock cleanup.policy=compact --keep-copy --yes"_s), 0);
+        QTRY_COMPARE_WITH_TIMEOUT(news(), u"samsa topic-setting"_s, kPatienceMs);
+        newest();
+    }
+
+    void aChangeUnderAnotherNameIsSamsasOwn() {
+        const auto saved = [](const QString& line) { return tests::samsa((line + u" -c saved --json"_s).split(u' ')); };
+        const auto latest = [&saved] { return saved(u"state changes"_s).json().value(u"changes")[0].toObject(); };
+        const auto port = tests::ClusterHome::freePorts();
+        VERIFY_EXIT(tests::samsa(u"cluster up plain --brokers 1 --port %1"_s.arg(port).split(u' ')), 0);
+        VERIFY_EXIT(tests::samsa(u"connection add saved --yes --servers 127.0.0.1:%1"_s.arg(port).split(u' ')), 0);
+        const auto local = [](const QString& line) { return tests::samsa((line + u" -c plain --json"_s).split(u' ')); };
+        VERIFY_EXIT(local(u"state changes"_s), 0);
+        VERIFY_EXIT(saved(u"topic create early --yes"_s), 0);
+        QTRY_COMPARE_WITH_TIMEOUT(local(u"state changes"_s).json().value(u"changes")[0][u"by"].toString(), u"samsa"_s,
+                                  kPatienceMs);
+        VERIFY_EXIT(saved(u"state changes"_s), 0);
+        VERIFY_EXIT(tests::samsa(u"cluster snapshot plain start --yes"_s.split(u' ')), 0);
+        VERIFY_EXIT(local(u"topic set early retention.ms=30d --yes"_s), 0);
+        QTRY_COMPARE_WITH_TIMEOUT(latest().value(u"kind").toString(), u"topic-setting"_s, kPatienceMs);
+        const QJsonObject change = latest();
+        QCOMPARE(change[u"by"].toString(), u"samsa"_s);
+        VERIFY_EXIT(tests::samsa(u"cluster rewind plain start --yes"_s.split(u' ')), 0);
+        QCOMPARE(latest(), change);
     }
 
     void aclsQuotasAndBrokerSettingsAreUndone() {

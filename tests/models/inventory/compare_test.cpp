@@ -137,7 +137,7 @@ private slots:
         QCOMPARE(look({{kTopicsPart, {{u"stock"_s, topic(u"e"_s)}, {offsets, topic(u"d"_s)}}}}).size(), 1);
     }
 
-    void oneActOnManyTopicsIsOneRecordEvenAcrossLooks() {
+    void oneActOnManyTopicsIsOneRecordThatNeverGrows() {
         const auto shortened = [](int count) {
             Parts parts;
             for (int i = 0; i < 200; ++i)
@@ -145,11 +145,13 @@ private slots:
             return parts;
         };
         look(shortened(0));
-        look(shortened(50));
+        const auto first = look(shortened(50));
+        QCOMPARE(first.size(), 1);
+        QVERIFY(sentenceOf(first[0]).startsWith(u"retention.ms of 50 topic"));
         const auto changes = look(shortened(200));
-        QCOMPARE(changes.size(), 1);
-        QCOMPARE(changes[0].items.size(), 200);
-        QVERIFY(sentenceOf(changes[0]).startsWith(u"retention.ms of 200 topic"));
+        QCOMPARE(changes.size(), 2);
+        QCOMPARE(changes[0].items.size(), 150);
+        QCOMPARE(changes[1], first[0]);
     }
 
     void anOwnChangeAppearsOnceHoweverTheLooksFall() {
