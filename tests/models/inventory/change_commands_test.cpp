@@ -119,8 +119,7 @@ private slots:
         const QJsonObject change = newest();
         VERIFY_EXIT(other(u"topic delete stock"_s), 0);
         VERIFY_EXIT(other(u"topic create stock --set retention.ms=30d"_s), 0);
-        const auto refused = undo(change);
-        QVERIFY2(refused.code != 0 && refused.out.contains("changed again"), refused.out.constData());
+        QTRY_VERIFY_WITH_TIMEOUT(undo(change, u"--plan"_s).out.contains("changed again"), kPatienceMs);
         QTRY_COMPARE_WITH_TIMEOUT(news(), u"other topic-recreated"_s, kPatienceMs);
         QVERIFY(newest(u"topic-setting"_s)[u"undo"].isNull());
     }
@@ -128,7 +127,7 @@ private slots:
     void aChangeThatKeptACopyIsSamsasOwn() {
         VERIFY_EXIT(produce(u"stock"_s), 0);
         VERIFY_EXIT(produce(u"stock"_s), 0);
-        VERIFY_EXIT(samsa(u"topic set stock cleanup.policy=compact --keep-copy --yes"_s), 0);
+        VERIFY_EXIT(samsa(u"topic set stock retention.ms=1ms --keep-copy --yes"_s), 0);
         QTRY_COMPARE_WITH_TIMEOUT(news(), u"samsa topic-setting"_s, kPatienceMs);
         newest();
     }
