@@ -1,6 +1,6 @@
 #include "app/watch/exposition.h"
 
-#include "models/session/cluster_health.h"
+#include "models/session/whole_health.h"
 
 #include <array>
 #include <span>
@@ -77,7 +77,7 @@ bool areBrokersKnown(const Observation& seen) {
 }
 
 ClusterHealth healthOf(const Observation& seen) {
-    return assessCluster(seen.brokers.get(), seen.topics.get());
+    return session::ofWholeCluster(assessCluster(seen.brokers.get(), seen.topics.get()));
 }
 
 void writeBrokerCount(Lines& out) {

@@ -4,8 +4,8 @@
 #include "models/diagnosis/group_status.h"
 #include "models/problems/problem_json.h"
 #include "models/problems/problem_log.h"
-#include "models/session/cluster_health.h"
 #include "models/session/cluster_session.h"
+#include "models/session/whole_health.h"
 
 #include <QDateTime>
 #include <QJsonArray>
@@ -120,7 +120,7 @@ QList<AlertState> alertStatesOf(const Monitor& monitor) {
 
 QJsonObject stateReport(const Monitor& monitor, qint64 nowMs) {
     auto& session = monitor.clusterSession();
-    const auto health = session::assessCluster(session.brokers().data.get(), session.topics().data.get());
+    const auto health = session::ofWholeCluster(session.health());
     const QJsonObject partitions{{u"offline"_s, models::toJson(health.offline)},
                                  {u"underMinIsr"_s, models::toJson(health.underMinIsr)},
                                  {u"underReplicated"_s, models::toJson(health.underReplicated)},

@@ -1,8 +1,8 @@
 // `broker health`: one look at the brokers, the quorum and the partitions, judged as the window and alerts judge them.
 #include "models/maintenance/text.h"
 #include "models/operations/operation.h"
-#include "models/session/cluster_health.h"
 #include "models/session/observer.h"
+#include "models/session/whole_health.h"
 #include "models/wire/coordinator_check.h"
 
 namespace models::maintenance {
@@ -131,15 +131,7 @@ QStringList judgeCoordinators(const client::ClientConfig& config, const session:
 Result<operations::Answer> checkBrokerHealth(const operations::Arguments&, operations::Context& context) {
     auto* observer = TRY(context.backend<session::Observer>());
     const auto seen = TRY(observer->observeHealth());
-    auto health = session::assessCluster(seen.brokers.get(), seen.topics.get());
-    // The window shows a limited login a notice beside the figures. A script has only the figures and the exit code.
-    if (health.mayHideTopics) {
-        const auto partial = Certainty::atLeast(Text::tr("some topics may be hidden from this login"));
-        for (Figure* count : {&health.offline, &health.underMinIsr, &health.underReplicated})
-            if (count->certainty.isExact())
-                *count = session::problemCount(static_cast<int>(count->value), partial);
-        health.level = std::max(health.level, session::HealthLevel::Unknown);
-    }
+    auto health = session::ofWholeCluster(session::assessCluster(seen.brokers.get(), seen.topics.get()));
     const auto coordinatorNotes = judgeCoordinators(context.cluster().config, *seen.brokers, health.level);
     const int leader = seen.brokers->quorumLeader;
     const PlainTable summary{

@@ -1,5 +1,7 @@
 #include "models/session/cluster_health.h"
 
+#include "models/session/whole_health.h"
+
 #include <QCoreApplication>
 #include <algorithm>
 
@@ -121,6 +123,18 @@ ClusterHealth assessCluster(const BrokersSnapshot* brokers, const TopicsSnapshot
     }
     health.level = levelOf(health);
     return health;
+}
+
+ClusterHealth ofWholeCluster(ClusterHealth visible) {
+    if (!visible.mayHideTopics)
+        return visible;
+    const auto partial = Certainty::atLeast(HealthText::tr("some topics may be hidden from this login"));
+    for (Figure* count : {&visible.offline, &visible.underMinIsr, &visible.underReplicated}) {
+        if (count->certainty.isExact())
+            *count = problemCount(static_cast<int>(count->value), partial);
+    }
+    visible.level = levelOf(visible);
+    return visible;
 }
 
 Certainty unansweredSince(qint64 lastAnswerMs) {

@@ -2,6 +2,7 @@
 #include "models/watch/judges.h"
 
 #include "models/base/format.h"
+#include "models/session/whole_health.h"
 #include "models/timeline/timeline.h"
 #include "models/watch/text.h"
 
@@ -84,7 +85,9 @@ QString affectedTopicsOf(const session::TopicsSnapshot& topics, Problem::Kind ki
 }
 
 void judgePartitions(const Round& round, const session::ClusterHealth& health, Problem::Kind kind,
-                     const Figure& count) {
+                     Figure session::ClusterHealth::* figure) {
+    const Figure& visible = health.*figure;
+    const Figure count = session::ofWholeCluster(health).*figure;
     if (count.value > 0 && count.certainty.kind != Certainty::Kind::Stale) {
         round.log.report({.kind = kind,
                           .isSevere = kind != Problem::Kind::UnderReplicated,
@@ -93,14 +96,14 @@ void judgePartitions(const Round& round, const session::ClusterHealth& health, P
                           .value = count,
                           .details = {{u"topics"_s, affectedTopicsOf(*round.session.topics(), kind)}}},
                          round.nowMs);
-    } else if (count == Figure{0, {}}) {
+    } else if (visible == Figure{0, {}}) { // A problem that began among the visible topics also ends there.
         round.log.reportFine(kind, {}, round.nowMs);
     }
     QList<Unchecked> unchecked;
-    if (!count.certainty.isExact())
-        unchecked.append({.reason = count.certainty.reason, .isAwaited = health.pending});
+    if (!visible.certainty.isExact())
+        unchecked.append({.reason = visible.certainty.reason, .isAwaited = health.pending});
     else if (health.mayHideTopics)
-        unchecked.append({.reason = Text::tr("this login may not see every topic"), .mattersOnlyToPages = true});
+        unchecked.append({.reason = Text::tr("this login may not see every topic")});
     round.log.setUnchecked(kind, unchecked);
 }
 
@@ -116,9 +119,9 @@ void judgeCluster(const Round& round) {
     }
     const session::ClusterHealth health = round.session.health();
     judgeQuorum(round, health);
-    judgePartitions(round, health, Offline, health.offline);
-    judgePartitions(round, health, UnderMinIsr, health.underMinIsr);
-    judgePartitions(round, health, UnderReplicated, health.underReplicated);
+    judgePartitions(round, health, Offline, &session::ClusterHealth::offline);
+    judgePartitions(round, health, UnderMinIsr, &session::ClusterHealth::underMinIsr);
+    judgePartitions(round, health, UnderReplicated, &session::ClusterHealth::underReplicated);
 }
 
 } // namespace models::watch

@@ -127,6 +127,15 @@ private slots:
             text.contains(u"_start_timestamp_seconds{problem='dead-letters',state='open',subject='orders.DLT'} 5.000"));
     }
 
+    void aLimitedLoginProvesNoPartitionHealthy() {
+        WatchedCluster cluster;
+        cluster.brokers.visibility.clusterDenied = true;
+        QVERIFY(cluster.of("samsa_known").contains(u"{subject='partitions'} 0"));
+        QVERIFY(cluster.of("samsa_partition_problem").isEmpty() && cluster.of("samsa_cluster_health").isEmpty());
+        cluster.topics.offline = 1;
+        QCOMPARE(cluster.of("samsa_partition_problem"), u"{problem='offline'} 1"_s);
+    }
+
     void aSilentLeaderLeavesOutItsPartitionAndTheSums() {
         WatchedCluster cluster;
         cluster.brokers.brokers[1].state = session::BrokerState::Unknown; // The group's snapshot has not noticed yet.

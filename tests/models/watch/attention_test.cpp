@@ -48,13 +48,21 @@ private slots:
         QCOMPARE(cluster.attention().unchecked.join(u'|'), u"consumer groups|connectors|dead letters|backups"_s);
     }
 
-    void hiddenTopicsLeaveADoubtThatRulesDoNotShare() {
+    void hiddenTopicsLeaveADoubtButLetAProblemEnd() {
         Cluster cluster;
         cluster.addTopic(u"orders"_s);
         cluster.brokers.visibility.clusterDenied = true;
         cluster.run();
         QCOMPARE(cluster.attention().unchecked, {u"partitions"_s});
-        QVERIFY(!cluster.log().whyUnchecked({.kind = Kind::Offline}));
+        QVERIFY(cluster.log().whyUnchecked({.kind = Kind::Offline}));
+
+        cluster.topics.offline = 1;
+        cluster.run();
+        const auto* problem = cluster.log().find(Kind::Offline, {});
+        QVERIFY(problem != nullptr && !problem->value.certainty.isExact());
+        cluster.topics.offline = 0;
+        cluster.run(600);
+        QVERIFY(cluster.log().find(Kind::Offline, {}) == nullptr);
     }
 
     void severeProblemsComeFirstAndAbandonedGroupsAfterSilentTopics() {
