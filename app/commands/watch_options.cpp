@@ -11,7 +11,8 @@ Syntax watchSyntax() {
     Syntax syntax{
         .command = u"watch"_s,
         .summary =
-            u"Watch a cluster with its saved rules and webhook, as the window does, and print its alerts as JSON, one "
+            u"Watch a cluster with its saved rules, the recommended ones and its webhook, and print its alerts as "
+            u"JSON, one "
             "object per line. With -b, or with rules of its own, it saves nothing and leaves the saved webhook alone."_s,
         .examples = {{u"--once"_s}, {u"--lag"_s, u"billing=5min"_s, u"--metrics"_s, u"localhost:9308"_s}},
         .printsLines = true};

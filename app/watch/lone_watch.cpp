@@ -1,5 +1,6 @@
 #include "app/watch/lone_watch.h"
 
+#include "app/common/terminal.h"
 #include "app/watch/rule_options.h"
 #include "models/masking/saved_masks.h"
 #include "models/series/metrics_store.h"
@@ -22,10 +23,11 @@ std::shared_ptr<store::Database> existingDatabase() {
     return store::mayHoldProfile(path) ? store::Database::open(path).value_or(nullptr) : nullptr;
 }
 
-Result<QList<alerts::Rule>> savedRulesOf(store::Database& database, const operations::ClusterInfo& cluster) {
+Result<alerts::StoredAlerts> storedAlertsOf(store::Database* database, const operations::ClusterInfo& cluster) {
+    if (database == nullptr)
+        return alerts::StoredAlerts();
     const auto read = [&cluster](store::Connection& connection) { return alerts::readAlerts(connection, cluster.key); };
-    const auto stored = TRY(database.run<alerts::StoredAlerts>(read).result());
-    return stored.rulesFor(cluster.config);
+    return database->run<alerts::StoredAlerts>(read).result();
 }
 
 /// What a running watcher has recorded may no longer be visible in the cluster, such as a loss that a group has passed.
@@ -38,6 +40,12 @@ void readRecordsOfWatcher(session::ClusterSession& session) {
 
 } // namespace
 
+Result<void> checkRuleOptions(const operations::ClusterInfo& cluster, const Arguments& given) {
+    const auto stored = TRY(storedAlertsOf(existingDatabase().get(), cluster));
+    TRY(rulesOf(given, watchedRules(stored, cluster.config), cluster.config));
+    return {};
+}
+
 LoneWatch::LoneWatch(const session::SessionConfig& config)
     : m_session(config) {
     // Nothing draws charts here, and their series would grow to 400 kB for each group.
@@ -49,10 +57,11 @@ Result<std::unique_ptr<LoneWatch>> LoneWatch::start(workbench::Cluster& cluster,
                                                     const Arguments& given) {
     const auto info = cluster.info();
     const auto database = existingDatabase();
-    QList<alerts::Rule> saved;
-    if (database)
-        saved = TRY(savedRulesOf(*database, info));
-    const auto rules = TRY(rulesOf(given, saved, info.config));
+    const auto stored = TRY(storedAlertsOf(database.get(), info));
+    const auto rules = TRY(rulesOf(given, watchedRules(stored, info.config), info.config));
+    if (stored.webhook && !rules.isEmpty() && !given.has(QStringLiteral("once")))
+        common::printToStderr(QStringLiteral(
+            "This run has rules or connection settings of its own, so it posts nothing to the saved webhook."));
     const auto* source = TRY(cluster.backend<masking::MaskSource>());
     const masking::Masks masks = source->load(true);
 

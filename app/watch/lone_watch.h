@@ -8,6 +8,9 @@
 
 namespace app::watch {
 
+/// Fails with Invalid if an option does not fit the cluster's rules.
+models::Result<void> checkRuleOptions(const models::operations::ClusterInfo& cluster, const Arguments& given);
+
 class LoneWatch {
 public:
     /// Begins to connect. It fails with Invalid for bad options, and with Unreachable for unusable settings.

@@ -87,8 +87,15 @@ Reporter::Reporter(Monitor& monitor, const Settings& settings, MetricsServer* me
     , m_settings(settings) {
     m_sender.setWebhook(settings.webhook);
     connect(&m_sender, &WebhookSender::attempted, this, &reportFailedPost);
+    connect(&monitor.webhookSender(), &WebhookSender::attempted, this,
+            [&monitor](const QString& id, Delivery delivery, const QString& error) {
+                const bool isAlert = std::ranges::count(monitor.history().events(), id, &Event::id) > 0;
+                if (isAlert && delivery == Delivery::Failed)
+                    reportFailedPost(id, delivery, error);
+            });
     connect(&monitor, &Monitor::reported, this, &Reporter::report);
     connect(&monitor, &Monitor::evaluated, this, &Reporter::printFirstStatuses);
+    connect(&monitor, &Monitor::evaluated, this, &Reporter::postWhatFires);
     connect(&monitor, &Monitor::evaluated, this, &Reporter::sendHeartbeatIfDue);
     if (settings.stateIntervalMs > 0) {
         auto* timer = new QTimer(this);
@@ -104,8 +111,10 @@ Reporter::Reporter(Monitor& monitor, const Settings& settings, MetricsServer* me
 }
 
 void Reporter::shareWebhook() {
-    if (m_settings.webhook)
-        m_postingLock.emplace(m_monitor.clusterSession().key() + u' ' + m_settings.webhook->url).take();
+    if (!m_settings.webhook)
+        return;
+    m_postingLease.emplace(m_monitor.clusterSession().key() + u' ' + m_settings.webhook->url);
+    m_postingLease->setPriority(workbench::WatchLock::Priority::Normal);
 }
 
 void Reporter::report(const Event& event) {
@@ -124,11 +133,36 @@ void Reporter::printFirstStatuses() {
     }
 }
 
-void Reporter::post(Event event) {
+bool Reporter::isPoster() {
     const auto& saved = m_monitor.webhookSender().webhook();
-    const bool isTheSavedOne = saved && m_settings.webhook && saved->url == m_settings.webhook->url;
-    if (m_settings.webhook && !isTheSavedOne && (!m_postingLock || m_postingLock->take()))
-        m_sender.send(withGivenName(std::move(event), m_settings));
+    if (!m_settings.webhook || (saved && saved->url == m_settings.webhook->url))
+        return false;
+    if (!m_postingLease || m_postingLease->renew())
+        return true;
+    m_postingLease->release();
+    m_postedProblems.clear();
+    return false;
+}
+
+/// Nothing is stored about this webhook, so it may have missed what was announced before this process began to post.
+void Reporter::postWhatFires() {
+    if (!isPoster())
+        return;
+    const auto isNew = [this](const QString& alertKey) { return !m_postedProblems.contains(alertKey); };
+    for (const Event& event : m_monitor.firingEvents(isNew, QDateTime::currentMSecsSinceEpoch()))
+        post(event);
+}
+
+void Reporter::post(Event event) {
+    if (!isPoster())
+        return;
+    if (event.status == Status::Resolved) {
+        m_postedProblems.remove(event.alertKey());
+    } else if (event.status == Status::Firing && event.problem) {
+        if (std::exchange(m_postedProblems[event.alertKey()], event.problem->id) == event.problem->id)
+            return;
+    }
+    m_sender.send(withGivenName(std::move(event), m_settings));
 }
 
 void Reporter::sendHeartbeatIfDue() {

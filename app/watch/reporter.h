@@ -4,7 +4,7 @@
 
 #include "app/watch/options.h"
 #include "models/alerts/monitor.h"
-#include "models/workbench/watch_lock.h"
+#include "models/workbench/lease.h"
 
 #include <QDeadlineTimer>
 #include <QSet>
@@ -36,6 +36,9 @@ public:
 private:
     void report(const models::alerts::Event& event);
     void printFirstStatuses();
+    /// Whether this process is the one that posts to the command line's webhook.
+    bool isPoster();
+    void postWhatFires();
     void post(models::alerts::Event event);
     void sendHeartbeatIfDue();
     void feed(MetricsServer& server);
@@ -43,7 +46,8 @@ private:
     models::alerts::Monitor& m_monitor;
     const Settings& m_settings;
     models::alerts::WebhookSender m_sender;
-    std::optional<models::workbench::WatchLock> m_postingLock;
+    std::optional<models::workbench::Lease> m_postingLease;
+    QHash<QString, qint64> m_postedProblems; ///< The IDs of those that it has posted as firing, by alert.
     QSet<QString> m_printedRules;
     QDeadlineTimer m_firstAnswers{kFirstAnswersTimeout};
     QDeadlineTimer m_nextHeartbeat{0};

@@ -88,22 +88,19 @@ void putRules(QList<Rule>& rules, const QList<Rule>& newer) {
     rules += newer;
 }
 
-/// Calls `apply` for each rule that an argument of the option names, in the order of the arguments.
-Result<void> applyToRules(const Arguments& given, const QString& option, QList<Rule>& rules,
-                          const std::function<Result<void>(Rule&, const QString&)>& apply) {
+bool namesRule(const QString& name, const Rule& rule) {
+    return name.isEmpty() || name == rule.id() || name == nameOf(rule.kind);
+}
+
+/// Calls `apply` for each argument of the option that names the rule, in their order.
+Result<void> applyToRule(const Arguments& given, const QString& option, Rule& rule,
+                         const std::function<Result<void>(Rule&, const QString&)>& apply) {
     for (const auto& argument : given.texts(option)) {
         const auto [name, value] = nameAndValue(argument);
-        bool found = false;
-        for (auto& rule : rules) {
-            if (!name.isEmpty() && name != rule.id() && name != nameOf(rule.kind))
-                continue;
-            found = true;
-            if (const auto applied = apply(rule, value); !applied)
-                return badRuleOption(option,
-                                     u"'%1' is not valid for %2. %3"_s.arg(value, rule.id(), applied.error().why));
-        }
-        if (!found)
-            return badRuleOption(option, u"'%1' is not among the alerts being watched"_s.arg(name));
+        if (!namesRule(name, rule))
+            continue;
+        if (const auto applied = apply(rule, value); !applied)
+            return badRuleOption(option, u"'%1' is not valid for %2. %3"_s.arg(value, rule.id(), applied.error().why));
     }
     return {};
 }
@@ -119,9 +116,34 @@ Result<void> setRuleDuration(Rule& rule, const QString& text) {
     return {};
 }
 
-Result<void> muteRule(Rule& rule, const QString& text) {
+Result<void> muteRule(qint64 nowMs, Rule& rule, const QString& text) {
     const qint64 forMs = TRY(parseDuration(text));
-    rule.mutedUntilMs = forMs > 0 ? QDateTime::currentMSecsSinceEpoch() + forMs : 0;
+    rule.mutedUntilMs = forMs > 0 ? nowMs + forMs : 0;
+    return {};
+}
+
+QStringList adjustingOptions() {
+    return {u"limit"_s, u"for"_s, u"mute"_s};
+}
+
+/// A saved mute that lasts longer stays.
+Result<Rule> adjustedRule(const Arguments& given, const Rule& saved, qint64 nowMs) {
+    Rule rule = saved;
+    TRY(applyToRule(given, u"limit"_s, rule, setRuleLimit));
+    TRY(applyToRule(given, u"for"_s, rule, setRuleDuration));
+    TRY(applyToRule(given, u"mute"_s, rule, std::bind_front(muteRule, nowMs)));
+    rule.mutedUntilMs = std::max(rule.mutedUntilMs, saved.mutedUntilMs);
+    return rule;
+}
+
+Result<void> checkAdjustedNames(const Arguments& given, const QList<Rule>& rules) {
+    for (const QString& option : adjustingOptions()) {
+        for (const auto& argument : given.texts(option)) {
+            const QString name = nameAndValue(argument).first;
+            if (std::ranges::none_of(rules, std::bind_front(namesRule, name)))
+                return badRuleOption(option, u"'%1' is not among the alerts being watched"_s.arg(name));
+        }
+    }
     return {};
 }
 
@@ -131,33 +153,43 @@ bool choosesRules(const Arguments& given) {
 
 } // namespace
 
-bool changesRules(const Arguments& given) {
-    const auto isGiven = [&given](const QString& name) { return given.has(name); };
-    return choosesRules(given) ||
-           std::ranges::any_of(QStringList{u"limit"_s, u"for"_s, u"mute"_s, u"no-alerts"_s, u"once"_s}, isGiven);
+bool hasOwnRules(const Arguments& given) {
+    return choosesRules(given) || given.has(u"no-alerts"_s) || given.has(u"once"_s);
 }
 
-Result<QList<Rule>> rulesOf(const Arguments& given, const QList<Rule>& saved, const client::ClientConfig& config) {
+QList<Rule> watchedRules(StoredAlerts stored, const client::ClientConfig& config) {
+    stored.isProduction = true;
+    return stored.rulesFor(config);
+}
+
+Adjustment adjustmentOf(const Arguments& given) {
+    if (std::ranges::none_of(adjustingOptions(), [&given](const QString& option) { return given.has(option); }))
+        return {};
+    return [given, startMs = QDateTime::currentMSecsSinceEpoch()](const Rule& rule) {
+        return adjustedRule(given, rule, startMs).value_or(rule);
+    };
+}
+
+Result<QList<Rule>> rulesOf(const Arguments& given, const QList<Rule>& watched, const client::ClientConfig& config) {
     const bool isOnce = given.has(u"once"_s);
     QList<Rule> rules;
     if (given.has(u"no-alerts"_s)) {
         if (choosesRules(given))
             return badRuleOption(u"no-alerts"_s, u"it cannot be combined with options that choose rules"_s);
     } else if (!given.has(u"only"_s)) {
-        rules = isOnce || saved.isEmpty() ? recommendedRules(config) : QList<Rule>();
-        putRules(rules, saved);
+        rules = watched;
     }
     for (const auto& name : given.texts(u"only"_s)) {
-        const auto named = TRY(rulesNamed(name, saved, given, config));
+        const auto named = TRY(rulesNamed(name, watched, given, config));
         putRules(rules, named);
     }
     const auto added = TRY(addedRules(given));
     putRules(rules, added);
-    TRY(applyToRules(given, u"limit"_s, rules, setRuleLimit));
-    TRY(applyToRules(given, u"for"_s, rules, setRuleDuration));
-    TRY(applyToRules(given, u"mute"_s, rules, muteRule));
-    for (Rule& rule : rules)
+    TRY(checkAdjustedNames(given, rules));
+    for (Rule& rule : rules) {
+        rule = TRY(adjustedRule(given, rule, QDateTime::currentMSecsSinceEpoch()));
         rule.forMs = isOnce ? 0 : rule.forMs;
+    }
     return rules;
 }
 

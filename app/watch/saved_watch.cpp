@@ -4,7 +4,6 @@
 #include "app/common/open_cluster.h"
 #include "app/common/terminal.h"
 #include "models/connections/stored_connections.h"
-#include "models/watch/watcher.h"
 
 #include <QCoreApplication>
 #include <QEventLoop>
@@ -37,13 +36,34 @@ bool isRefused(const ClusterSession& session) {
     return session.state() == SessionState::Failed && session.handle() == nullptr;
 }
 
+/// The rules are saved, so that they hold whoever is in charge, and can be listed, muted and removed like any other.
+void addRecommendedRules(Monitor& monitor, const alerts::StoredAlerts& stored) {
+    const ClusterSession& session = monitor.clusterSession();
+    auto missing = watchedRules(stored, session.config().client);
+    missing.removeIf([&monitor](const alerts::Rule& rule) { return monitor.rules().contains(rule.id()); });
+    if (missing.isEmpty() || session.state() == SessionState::Idle)
+        return;
+    for (const alerts::Rule& rule : std::as_const(missing))
+        monitor.set(rule);
+    common::printToStderr(
+        u"Added the recommended rules to %1. To drop one, use samsa alert remove."_s.arg(session.name()));
+}
+
 } // namespace
 
-SavedWatch::SavedWatch(const QString& onlyKey, const Settings& settings, MetricsServer* metrics)
+SavedWatch::SavedWatch(const QString& onlyKey, const Adjustment& adjustment, const Settings& settings,
+                       MetricsServer* metrics)
     : m_onlyKey(onlyKey)
+    , m_adjustsRules(adjustment != nullptr)
     , m_settings(settings)
     , m_metrics(metrics)
-    , m_services(secrets::userKeychain(), {.isWindow = false, .onlyKey = onlyKey}) {}
+    , m_services(secrets::userKeychain(), {.isWindow = false, .onlyKey = onlyKey}) {
+    const auto adjust = [this, adjustment](const ClusterSession* session) {
+        m_services.alerts(session->key())->setAdjustment(adjustment);
+    };
+    connect(&m_services, &Services::sessionCreated, this, adjust);
+    std::ranges::for_each(m_services.sessions(), adjust);
+}
 
 Result<bool> SavedWatch::needsVault() {
     const auto profiles = TRY(connections::storedProfiles(*m_services.database));
@@ -103,39 +123,22 @@ void SavedWatch::reread() {
 
 void SavedWatch::follow(ClusterSession* session) {
     const QString key = session->key();
-    const auto update = [this, key] {
-        chooseMonitor(key);
-        tellState(key);
-    };
-    // They are queued, because a monitor must not be replaced while it is being evaluated.
-    const Monitor* saved = m_services.alerts(key);
-    connect(saved, &Monitor::changed, this, update, Qt::QueuedConnection);
-    connect(saved, &Monitor::evaluated, this, update, Qt::QueuedConnection);
-    connect(session, &ClusterSession::stateChanged, this, update, Qt::QueuedConnection);
-    report(m_watched[key], *m_services.alerts(key));
-}
+    const auto tell = [this, key] { tellState(key); };
+    Monitor* monitor = m_services.alerts(key);
+    connect(monitor, &Monitor::changed, this, tell, Qt::QueuedConnection);
+    connect(monitor, &Monitor::evaluated, this, tell, Qt::QueuedConnection);
+    connect(session, &ClusterSession::stateChanged, this, tell, Qt::QueuedConnection);
 
-void SavedWatch::report(Watched& watched, Monitor& monitor) {
-    watched.reporter = std::make_unique<Reporter>(monitor, m_settings, m_metrics);
-    watched.reporter->shareWebhook();
-}
+    // After a read that failed, the user's rules would look missing. Only reloaded() says that one succeeded.
+    alerts::AlertStore* store = &monitor->alertStore();
+    connect(store, &alerts::AlertStore::reloaded, this,
+            [monitor](const alerts::StoredAlerts& stored) { addRecommendedRules(*monitor, stored); });
+    connect(store, &alerts::AlertStore::loaded, store, &alerts::AlertStore::reload);
+    connect(session, &ClusterSession::stateChanged, store, &alerts::AlertStore::reload);
+    store->reload();
 
-void SavedWatch::chooseMonitor(const QString& key) {
-    Watched& watched = m_watched[key];
-    Monitor& saved = *m_services.alerts(key);
-    if (!saved.isLoaded() || saved.rules().isEmpty() == (watched.recommended != nullptr))
-        return;
-    watched.reporter.reset();
-    if (!saved.rules().isEmpty()) {
-        watched.recommended.reset();
-        return report(watched, saved);
-    }
-    ClusterSession& session = saved.clusterSession();
-    watched.recommended = std::make_unique<Monitor>(&session, nullptr);
-    for (const auto& rule : alerts::recommendedRules(session.config().client))
-        watched.recommended->set(rule);
-    connect(m_services.watcher(key), &models::watch::Watcher::judged, watched.recommended.get(), &Monitor::evaluate);
-    report(watched, *watched.recommended);
+    m_watched[key].reporter = std::make_unique<Reporter>(*monitor, m_settings, m_metrics);
+    m_watched[key].reporter->shareWebhook();
 }
 
 QString SavedWatch::noticeOf(const ClusterSession& session) {
@@ -144,11 +147,10 @@ QString SavedWatch::noticeOf(const ClusterSession& session) {
     if (session.state() == SessionState::Idle)
         return session.lastAnswerMs() > 0 ? u"%1 is not watched while it is stopped or removed."_s.arg(session.name())
                                           : QString();
-    if (m_watched[session.key()].recommended)
-        return u"%1 has no saved rules, so the recommended ones are checked."_s.arg(session.name());
-    if (!m_services.alerts(session.key())->isInCharge())
-        return u"Another Samsa is in charge of %1. Its alerts are printed here too."_s.arg(session.name());
-    return {};
+    if (m_services.alerts(session.key())->isInCharge())
+        return {};
+    const QString notice = u"Another Samsa is in charge of %1. Its alerts are printed here too."_s.arg(session.name());
+    return m_adjustsRules ? notice + u" They do not follow this command's limits, durations and mutes."_s : notice;
 }
 
 void SavedWatch::tellState(const QString& key) {

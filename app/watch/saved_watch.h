@@ -3,6 +3,7 @@
 // and history. It follows changes to all of those, and reports the same events while another process is in charge.
 
 #include "app/watch/reporter.h"
+#include "app/watch/rule_options.h"
 #include "models/workbench/services.h"
 
 #include <map>
@@ -12,7 +13,7 @@ namespace app::watch {
 class SavedWatch : public QObject {
 public:
     /// With an empty `onlyKey`, it watches every cluster. `settings` and `metrics`, which may be null, must outlive it.
-    SavedWatch(const QString& onlyKey, const Settings& settings, MetricsServer* metrics);
+    SavedWatch(const QString& onlyKey, const Adjustment& adjustment, const Settings& settings, MetricsServer* metrics);
 
     /// Unlocks the vault if a watched cluster needs it, which may ask on the terminal, and begins to connect.
     models::Result<void> start();
@@ -22,8 +23,6 @@ public:
 
 private:
     struct Watched {
-        /// While the cluster has no saved rules, this monitor runs the recommended ones, and is the one reported.
-        std::unique_ptr<models::alerts::Monitor> recommended;
         std::unique_ptr<Reporter> reporter;
         QString notice; ///< What was last said about it on standard error.
     };
@@ -31,13 +30,12 @@ private:
     models::Result<bool> needsVault();
     void reread();
     void follow(models::session::ClusterSession* session);
-    void report(Watched& watched, models::alerts::Monitor& monitor);
-    void chooseMonitor(const QString& key);
     void tellState(const QString& key);
     [[nodiscard]] QString noticeOf(const models::session::ClusterSession& session);
     void stopWith(const models::Error& error);
 
     const QString m_onlyKey;
+    const bool m_adjustsRules;
     const Settings& m_settings;
     MetricsServer* m_metrics;
     models::workbench::Services m_services;

@@ -118,8 +118,9 @@ Result<QString> keyOfSaved(Workbench& workbench, ClusterAddress address) {
     return key;
 }
 
-Result<int> watchSaved(const QString& onlyKey, const Settings& settings, MetricsServer* metrics) {
-    SavedWatch watch(onlyKey, settings, metrics);
+Result<int> watchSaved(const QString& onlyKey, const Arguments& given, const Settings& settings,
+                       MetricsServer* metrics) {
+    SavedWatch watch(onlyKey, adjustmentOf(given), settings, metrics);
     TRY(watch.start());
     const int code = runUntilStopped();
     drain(watch.senders());
@@ -146,7 +147,8 @@ Result<int> run(const Arguments& given, const ClusterAddress& address) {
     if (given.has(u"test-webhook"_s))
         return testWebhook(workbench, address, *settings);
     if (isAll)
-        return given.has(u"once"_s) ? checkAllOnce(workbench, given, *settings) : watchSaved({}, *settings, nullptr);
+        return given.has(u"once"_s) ? checkAllOnce(workbench, given, *settings)
+                                    : watchSaved({}, given, *settings, nullptr);
 
     MetricsServer server;
     MetricsServer* metrics = settings->metrics ? &server : nullptr;
@@ -154,10 +156,14 @@ Result<int> run(const Arguments& given, const ClusterAddress& address) {
         return failedAs(ErrorCode::Unreachable, listening.error());
     const bool hasOwnSettings = !address.servers.isEmpty() || !address.settingsFile.isEmpty() ||
                                 !address.registryUrl.isEmpty() || !address.connect.isEmpty();
-    if (hasOwnSettings || changesRules(given))
+    if (hasOwnSettings || hasOwnRules(given))
         return watchAlone(workbench, address, given, *settings, metrics);
     const QString key = TRY(keyOfSaved(workbench, address));
-    return watchSaved(key, *settings, metrics);
+    if (adjustmentOf(given)) {
+        const auto cluster = TRY(openWatched(workbench, address));
+        TRY(checkRuleOptions(cluster->info(), given));
+    }
+    return watchSaved(key, given, *settings, metrics);
 }
 
 } // namespace app::watch

@@ -15,7 +15,7 @@ using models::workbench::WatchLock;
 namespace {
 
 QJsonValue watcherOf(const QString& key) {
-    switch (WatchLock(key).othersPriority()) {
+    switch (models::workbench::Lease(key).holdersPriority()) {
     case WatchLock::Priority::High:
     case WatchLock::Priority::Low:
         return WatchLock(kBackgroundJob).othersPriority() == WatchLock::Priority::None ? u"window"_s : u"background"_s;

@@ -88,7 +88,8 @@ bool Monitor::applyRules() {
     QMap<QString, WatchedRule> rules;
     QList<problems::Subscription> subscriptions;
     bool differs = false;
-    for (const Rule& rule : std::as_const(m_saved)) {
+    for (const Rule& saved : std::as_const(m_saved)) {
+        const Rule rule = m_adjust ? m_adjust(saved) : saved;
         WatchedRule& watched = *rules.insert(rule.id(), m_rules.value(rule.id()));
         differs = differs || !m_rules.contains(rule.id()) || watched.rule != rule;
         watched.rule = rule;
@@ -123,6 +124,11 @@ void Monitor::removeRule(const QString& id) {
     applyRules();
 }
 
+void Monitor::setAdjustment(std::function<Rule(const Rule&)> adjust) {
+    m_adjust = std::move(adjust);
+    applyRules();
+}
+
 void Monitor::clear() {
     m_saved.clear();
     m_announcements.restore({});
@@ -145,16 +151,15 @@ void Monitor::setInCharge(bool isInCharge) {
 }
 
 void Monitor::resumeDelivery(qint64 nowMs) {
-    constexpr qint64 kUndeliveredMaxMs = 24 * 3'600'000LL;
     const QList<Event> events = m_history.events();
     for (Event event : events | std::views::reverse) {
         if (event.delivery != Delivery::Queued && event.delivery != Delivery::Retrying)
             continue;
         event.cluster = m_session->name();
-        if (m_sender.webhook() && nowMs - event.timeMs < kUndeliveredMaxMs)
+        if (m_sender.webhook() && nowMs - event.timeMs < WebhookSender::kUndeliveredMaxMs)
             m_sender.send(event);
         else
-            m_history.setDelivery(event.id, Delivery::Failed, Text::tr("Samsa closed before it was sent"));
+            emit m_sender.attempted(event.id, Delivery::Failed, Text::tr("Samsa closed before it was sent"));
     }
 }
 
@@ -207,6 +212,18 @@ QList<Event> Monitor::statusEvents(const WatchedRule& watched, qint64 nowMs) con
     return events;
 }
 
+QList<Event> Monitor::firingEvents(const std::function<bool(const QString&)>& isWanted, qint64 nowMs) const {
+    QList<Event> events;
+    for (const WatchedRule& watched : m_rules) {
+        for (const problems::Problem& problem : m_announcements.firing(watched.rule, *m_session->problems())) {
+            const QString key = Event{.rule = watched.rule, .subject = problem.subject}.alertKey();
+            if (problem.seenMs >= m_firstRoundMs && !problem.isMuted(nowMs) && isWanted(key))
+                events.append(eventOf({watched.rule, Status::Firing, problem}, nowMs));
+        }
+    }
+    return events;
+}
+
 std::optional<Event> Monitor::heartbeat(qint64 nowMs) const {
     if (m_rules.isEmpty() || m_session->state() == session::SessionState::Idle ||
         m_session->stateError().code == ErrorCode::Locked)
@@ -236,6 +253,7 @@ void Monitor::evaluate(qint64 nowMs) {
     m_firstRoundMs = m_firstRoundMs == 0 ? nowMs : std::min(m_firstRoundMs, nowMs);
     if (!m_isLoaded)
         return;
+    emit evaluating();
     if (m_charge == Charge::Resuming) {
         m_charge = Charge::Announcing;
         resumeDelivery(nowMs);

@@ -28,6 +28,8 @@ public:
     /// Saves the rule, in place of the one with its ID. Its alerts keep firing until they are seen to end.
     void set(const Rule& rule);
     void removeRule(const QString& id);
+    /// Each rule runs as `adjust` returns it, which must keep its ID. The saved rules stay as they are.
+    void setAdjustment(std::function<Rule(const Rule&)> adjust);
     /// Deletes all rules and the history without announcing anything, for a cluster that was removed.
     void clear();
 
@@ -43,6 +45,9 @@ public:
     /// The rule's present status as events, which are neither recorded nor sent. The last one is about the whole rule.
     /// If its pattern has a wildcard, one for each alert comes before that.
     [[nodiscard]] QList<Event> statusEvents(const WatchedRule& watched, qint64 nowMs) const;
+    /// The alerts that were announced, by any process, and whose problems this one has seen too. `isWanted` gets the
+    /// Event::alertKey() of each.
+    [[nodiscard]] QList<Event> firingEvents(const std::function<bool(const QString&)>& isWanted, qint64 nowMs) const;
 
     /// The event that says that the rules are being checked, or nothing if they are not.
     [[nodiscard]] std::optional<Event> heartbeat(qint64 nowMs) const;
@@ -55,8 +60,9 @@ public:
     [[nodiscard]] const WebhookSender& webhookSender() const { return m_sender; }
 
 signals:
-    void changed();   ///< The rules have changed, the status of one, or who is in charge.
-    void evaluated(); ///< The alerts and their figures may have changed.
+    void changed();    ///< The rules have changed, the status of one, or who is in charge.
+    void evaluating(); ///< This is the last moment to take the charge away before something is announced.
+    void evaluated();  ///< The alerts and their figures may have changed.
     /// It is also emitted for what the process in charge has announced, once that shows in the stored history.
     void reported(const models::alerts::Event& event);
     void failed(const models::Error& error); ///< The database could not be read or written.
@@ -82,6 +88,7 @@ private:
     History m_history{m_store};
     WebhookSender m_sender;
     QList<Rule> m_saved; ///< With those that a production connection gets by default.
+    std::function<Rule(const Rule&)> m_adjust;
     QMap<QString, WatchedRule> m_rules;
     Announcements m_announcements;
     Charge m_charge = Charge::Reading;

@@ -3,6 +3,7 @@
 #include "models/base/moment.h"
 #include "models/http/client.h"
 
+#include <QDateTime>
 #include <QRegularExpression>
 #include <QUrl>
 
@@ -158,8 +159,10 @@ void WebhookSender::finish(const Attempt& attempt) {
         return sendNext();
     }
     // A late heartbeat says nothing that the next one will not say, and it would hold up alerts.
-    if (attempt.retriable && m_queue.first().status != Status::Heartbeat && m_retries < m_retryDelaysMs.size()) {
-        m_retry.start(std::max(m_retryDelaysMs.at(m_retries++), attempt.retryAfterMs));
+    const bool isWorthRetrying = m_queue.first().status != Status::Heartbeat &&
+                                 QDateTime::currentMSecsSinceEpoch() - m_queue.first().timeMs < kUndeliveredMaxMs;
+    if (attempt.retriable && isWorthRetrying && !m_retryDelaysMs.isEmpty()) {
+        m_retry.start(std::max(m_retryDelaysMs.value(m_retries++, m_retryDelaysMs.last()), attempt.retryAfterMs));
         emit attempted(id, Delivery::Retrying, attempt.error);
     } else {
         m_retries = 0;

@@ -32,6 +32,8 @@ class WebhookSender : public QObject {
     Q_OBJECT
 public:
     static constexpr qsizetype kQueuedMax = 200;
+    /// An event that is older than this is not tried again.
+    static constexpr qint64 kUndeliveredMaxMs = 24 * 3'600'000LL;
 
     explicit WebhookSender(QObject* parent = nullptr);
     ~WebhookSender() override; ///< cancels the request under way
@@ -39,7 +41,7 @@ public:
     [[nodiscard]] const std::optional<Webhook>& webhook() const { return m_webhook; }
     /// Queued events go to the new webhook, or fail if there is none.
     void setWebhook(std::optional<Webhook> webhook);
-    /// The pause before each retry; empty = a single attempt.
+    /// The pause before each retry. The last one repeats, and without any there is a single attempt.
     void setRetryDelaysMs(QList<int> delays) { m_retryDelaysMs = std::move(delays); }
     void send(const Event& event);
     /// Forgets the events that wait, because another process will send them. It also retries a request under way.

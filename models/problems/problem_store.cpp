@@ -68,6 +68,16 @@ std::optional<Problem> restoredProblem(qint64 id, qint64 endMs, const QString& s
     return problem;
 }
 
+Result<QList<Problem>> selectProblems(store::Connection& connection, const char* sql, const QString& cluster) {
+    const auto rows = TRY(connection.query(sql, {cluster}));
+    QList<Problem> problems;
+    for (const auto& row : rows) {
+        if (const auto problem = restoredProblem(row[0].toLongLong(), row[1].toLongLong(), row[2].toString()))
+            problems.append(*problem);
+    }
+    return problems;
+}
+
 } // namespace
 
 Result<void> writeProblems(store::Connection& connection, const QString& cluster, const QList<Problem>& problems,
@@ -95,18 +105,16 @@ Result<KindChanges> readKindChanges(store::Connection& connection, const QString
     return changes;
 }
 
+Result<QList<Problem>> readOpenProblems(store::Connection& connection, const QString& cluster) {
+    return selectProblems(connection, "SELECT id, end_ms, data FROM problem WHERE cluster=? AND end_ms=0", cluster);
+}
+
 Result<QList<Problem>> readProblems(store::Connection& connection, const QString& cluster) {
     TRY(connection.execute("DELETE FROM problem WHERE cluster=? AND id IN (SELECT id FROM problem WHERE cluster=? AND "
                            "end_ms<>0 ORDER BY end_ms DESC LIMIT -1 OFFSET ?)",
                            {cluster, cluster, static_cast<qint64>(kEndedProblemsMax)}));
-    const auto rows =
-        TRY(connection.query("SELECT id, end_ms, data FROM problem WHERE cluster=? ORDER BY end_ms, id", {cluster}));
-    QList<Problem> problems;
-    for (const auto& row : rows) {
-        if (const auto problem = restoredProblem(row[0].toLongLong(), row[1].toLongLong(), row[2].toString()))
-            problems.append(*problem);
-    }
-    return problems;
+    return selectProblems(connection, "SELECT id, end_ms, data FROM problem WHERE cluster=? ORDER BY end_ms, id",
+                          cluster);
 }
 
 } // namespace models::problems

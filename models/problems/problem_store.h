@@ -19,6 +19,7 @@ Result<void> writeProblems(store::Connection& connection, const QString& cluster
                            const KindChanges& changes = {});
 Result<void> deleteProblem(store::Connection& connection, const QString& cluster, qint64 id);
 Result<KindChanges> readKindChanges(store::Connection& connection, const QString& cluster);
+Result<QList<Problem>> readOpenProblems(store::Connection& connection, const QString& cluster);
 /// Deletes the oldest problems beyond the limit, and returns the others, by their ends. It leaves out the kinds that
 /// only a newer Samsa knows.
 Result<QList<Problem>> readProblems(store::Connection& connection, const QString& cluster);

@@ -2,7 +2,7 @@
 // Decides whether this process is in charge of a session's cluster, which means that it writes the history and
 // announces the alerts. README.md has the rules. Interface thread.
 
-#include "models/workbench/watch_lock.h"
+#include "models/workbench/lease.h"
 
 #include <QObject>
 
@@ -27,12 +27,14 @@ public:
 private:
     [[nodiscard]] WatchLock::Priority priority() const;
     void check();
+    void giveUpIfReplaced();
+    void followMutes();
     void releaseAfterWrites();
 
     alerts::Monitor& m_monitor;
     const alerts::SavedWebhook& m_webhook;
     const bool m_isWindow;
-    WatchLock m_lock;
+    Lease m_lease;
     std::shared_ptr<store::Database> m_profile;
     std::shared_ptr<store::Database> m_history;
 };

@@ -16,6 +16,7 @@ public:
 
     explicit WatchLock(const QString& job);
 
+    [[nodiscard]] const std::string& path() const { return m_path; }
     void setPriority(Priority priority);
     /// The highest priority of the other processes.
     [[nodiscard]] Priority othersPriority() const;

@@ -7,6 +7,7 @@
 #include "tests/support/test_registry.h"
 #include "tests/support/webhook_server.h"
 
+#include <QJsonArray>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
@@ -37,6 +38,17 @@ class HandOverTest : public QObject {
                     all.append(event[u"status"].toString());
             return all;
         }
+        /// Whether a line of --state has shown a muted alert.
+        bool showsMute() {
+            for (const auto& line : (m_out += m_process.readAllStandardOutput()).split('\n'))
+                for (const auto& alert : QJsonDocument::fromJson(line)[u"alerts"].toArray())
+                    if (alert.toObject().value(u"status") == u"muted"_s)
+                        return true;
+            return false;
+        }
+        bool signal(const QString& name) {
+            return tests::run(u"sh"_s, {u"-c"_s, u"kill -s %1 %2"_s.arg(name).arg(m_process.processId())}).code == 0;
+        }
         bool hasSaid(const char* text) { return (m_err += m_process.readAllStandardError()).contains(text); }
 
     private:
@@ -57,16 +69,19 @@ class HandOverTest : public QObject {
     static QStringList statusesOf(const tests::WebhookServer& webhook) {
         QStringList statuses;
         for (const auto& post : webhook.posts())
-            statuses.append(post[u"status"].toString());
+            if (post[u"alert"] == u"brokers-down"_s)
+                statuses.append(post[u"status"].toString());
         return statuses;
     }
-    static bool startDev(const tests::ClusterHome& home) {
+    static bool startDevWithoutRules(const tests::ClusterHome& home) {
         qunsetenv("SAMSA_BROKER");
         QFile password(home.path() + u"/password"_s);
         qputenv("SAMSA_VAULT_PASSWORD_FILE", password.fileName().toUtf8());
         return password.open(QIODevice::WriteOnly) && password.write(kPassword.toUtf8()) > 0 && password.flush() &&
-               succeeds(u"cluster up dev --port %1"_s.arg(tests::ClusterHome::freePorts())) &&
-               succeeds(u"alert set brokers-down --for 0 -c dev --yes"_s);
+               succeeds(u"cluster up dev --port %1"_s.arg(tests::ClusterHome::freePorts()));
+    }
+    static bool startDev(const tests::ClusterHome& home) {
+        return startDevWithoutRules(home) && succeeds(u"alert set brokers-down --for 0 -c dev --yes"_s);
     }
     static bool saveWebhook(const tests::WebhookServer& webhook) {
         return succeeds(u"webhook set --url-file - -c dev --yes"_s, webhook.url().toUtf8());
@@ -84,7 +99,8 @@ private slots:
         QVERIFY(startDev(home) && saveWebhook(webhook));
         Command first(u"-c dev"_s);
         QTRY_COMPARE_WITH_TIMEOUT(first.statuses(), QStringList{u"ok"_s}, kWaitMs);
-        Command second(u"--all"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(!first.statuses(u"dev"_s, u"offline"_s).isEmpty(), kWaitMs); // It is recommended.
+        Command second(u"--all --state --state-interval 1s"_s);
         QTRY_VERIFY_WITH_TIMEOUT(second.hasSaid("Another Samsa is in charge") && !second.statuses().isEmpty(), kWaitMs);
         QVERIFY(succeeds(u"cluster kill dev 2"_s));
         QTRY_VERIFY_WITH_TIMEOUT(second.statuses().contains(u"firing"), kWaitMs);
@@ -107,6 +123,7 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(window->alerts(kDev)->isInCharge() && showsTheSameRecord(), kWaitMs);
         QCOMPARE(watchedBy(), u"window");
         log->mute({brokerDown()->id}, models::problems::Problem::kUntilItChanges);
+        QTRY_VERIFY_WITH_TIMEOUT(second.showsMute(), kWaitMs);
         window.reset();
 
         QVERIFY(succeeds(u"cluster restart dev 2"_s));
@@ -133,9 +150,10 @@ private slots:
         Command first(u"-c dev"_s);
         QTRY_COMPARE_WITH_TIMEOUT(first.statuses(), QStringList{u"ok"_s}, kWaitMs);
         // The running command follows a new vault, a new webhook and a new rule.
-        QVERIFY(saveWebhook(webhook) && succeeds(u"alert set quorum -c dev --yes"_s));
-        QTRY_VERIFY_WITH_TIMEOUT(!first.statuses(u"dev"_s, u"quorum"_s).isEmpty(), kWaitMs);
-        QVERIFY(succeeds(u"alert remove quorum -c dev --yes"_s) && succeeds(u"cluster kill dev 2"_s));
+        QVERIFY(saveWebhook(webhook) && succeeds(u"alert set rebalancing --group billing -c dev --yes"_s));
+        QTRY_VERIFY_WITH_TIMEOUT(!first.statuses(u"dev"_s, u"rebalancing"_s).isEmpty(), kWaitMs);
+        QVERIFY(succeeds(u"alert remove rebalancing --group billing -c dev --yes"_s) &&
+                succeeds(u"cluster kill dev 2"_s));
         QTRY_VERIFY_WITH_TIMEOUT(first.hasSaid("HTTP 503"), kWaitMs);
         first.kill();
 
@@ -161,6 +179,61 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(!first.statuses(u"far"_s, u"unreachable"_s).isEmpty(), kWaitMs);
         const auto isOfDev = [](const QJsonObject& post) { return post[u"cluster"] == u"dev"_s; };
         QTRY_COMPARE_WITH_TIMEOUT(std::ranges::count_if(webhook.posts(), isOfDev), 1, kWaitMs);
+    }
+
+    void anAdjustedRunPostsTheRecommendedRulesToTheSavedWebhook() {
+        const tests::ClusterHome home;
+        const tests::WebhookServer webhook;
+        QVERIFY(startDevWithoutRules(home) && saveWebhook(webhook));
+        QCOMPARE(tests::samsa(u"watch -c dev --mute lag=1h"_s.split(u' ')).code, 2);
+        Command command(u"-c dev --for brokers-down=0 --mute 1h --mute brokers-down=0"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(command.statuses(), QStringList{u"ok"_s}, kWaitMs);
+        QVERIFY(succeeds(u"cluster kill dev 2"_s));
+        QTRY_COMPARE_WITH_TIMEOUT(statusesOf(webhook), QStringList{u"firing"_s}, kWaitMs);
+        QVERIFY(succeeds(u"alert remove brokers-down -c dev --yes"_s));
+        QTRY_VERIFY_WITH_TIMEOUT(command.statuses().contains(u"resolved"), kWaitMs);
+        QVERIFY(!tests::samsa(u"alert list -c dev --json"_s.split(u' ')).out.contains("brokers-down"));
+    }
+
+    void aCommandsOwnWebhookGetsWhatFiresWhenItTakesOver() {
+        const tests::ClusterHome home;
+        const tests::WebhookServer webhook({"HTTP/1.1 503 Busy\r\nRetry-After: 600\r\nContent-Length: 0\r\n\r\n"});
+        QVERIFY(startDev(home));
+        qputenv("SAMSA_WEBHOOK_URL", webhook.url().toUtf8());
+        Command first(u"-c dev"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(first.statuses(), QStringList{u"ok"_s}, kWaitMs);
+        Command second(u"-c dev"_s);
+        QVERIFY(succeeds(u"cluster kill dev 2"_s));
+        QTRY_VERIFY_WITH_TIMEOUT(first.hasSaid("HTTP 503") && second.statuses().contains(u"firing"), kWaitMs);
+        first.kill();
+        QTRY_COMPARE_WITH_TIMEOUT(statusesOf(webhook), QStringList(2, u"firing"_s), kWaitMs);
+        second.kill();
+        const Command third(u"-c dev"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(statusesOf(webhook), QStringList(3, u"firing"_s), kWaitMs);
+    }
+
+    void aSuspendedCommandIsReplacedAndRepeatsNothing() {
+#ifdef Q_OS_WIN
+        QSKIP("Windows has no signal that suspends a process.");
+#endif
+        const tests::ClusterHome home;
+        const tests::WebhookServer saved;
+        const tests::WebhookServer own;
+        QVERIFY(startDev(home) && saveWebhook(saved));
+        qputenv("SAMSA_WEBHOOK_URL", own.url().toUtf8());
+        Command first(u"-c dev"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(first.statuses(), QStringList{u"ok"_s}, kWaitMs);
+        Command second(u"-c dev"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(second.hasSaid("Another Samsa is in charge") && !second.statuses().isEmpty(), kWaitMs);
+        QVERIFY(first.signal(u"STOP"_s) && succeeds(u"cluster kill dev 2"_s));
+        QTRY_VERIFY_WITH_TIMEOUT(!statusesOf(saved).isEmpty() && !statusesOf(own).isEmpty(), kWaitMs);
+
+        QVERIFY(first.signal(u"CONT"_s));
+        QTRY_VERIFY_WITH_TIMEOUT(first.hasSaid("Another Samsa is in charge"), kWaitMs);
+        QVERIFY(succeeds(u"cluster restart dev 2"_s));
+        QTRY_VERIFY_WITH_TIMEOUT(first.statuses().contains(u"resolved"), kWaitMs);
+        for (const auto* webhook : {&saved, &own})
+            QTRY_COMPARE_WITH_TIMEOUT(statusesOf(*webhook), (QStringList{u"firing"_s, u"resolved"_s}), kWaitMs);
     }
 
     void theWindowsProgramKeepsWatching() {

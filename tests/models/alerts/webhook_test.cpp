@@ -58,7 +58,7 @@ private slots:
     void retriesInOrderAndGivesUp() {
         const tests::WebhookServer elsewhere;
         const tests::WebhookServer server({HttpServer::reply(500, "no /token/s3cret here"), HttpServer::reply(503, {}),
-                                           HttpServer::reply(404, "no_service"),
+                                           HttpServer::reply(502, {}), HttpServer::reply(404, "no_service"),
                                            "HTTP/1.1 307 X\r\nLocation: " + elsewhere.url().toStdString() + "\r\n\r\n",
                                            "HTTP/1.1 429 X\r\nRetry-After: 1\r\n\r\n"});
         WebhookSender sender;
@@ -69,11 +69,15 @@ private slots:
                 [&](const QString&, Delivery delivery, const QString& error) { attempts.append({delivery, error}); });
         QElapsedTimer elapsed;
         elapsed.start();
-        for (const QChar name : u"abcd"_s)
-            sender.send(testEvent(name));
+        for (const QChar name : u"abcd"_s) {
+            Event event = testEvent(name);
+            event.timeMs -= name == u'a' ? WebhookSender::kUndeliveredMaxMs : 0;
+            sender.send(event);
+        }
         QTRY_COMPARE_WITH_TIMEOUT(sender.queuedCount(), 0, 60'000);
-        const decltype(attempts) expected{{Delivery::Retrying, u"HTTP 500"_s},
-                                          {Delivery::Failed, u"HTTP 503"_s},
+        const decltype(attempts) expected{{Delivery::Failed, u"HTTP 500"_s},
+                                          {Delivery::Retrying, u"HTTP 503"_s},
+                                          {Delivery::Retrying, u"HTTP 502"_s},
                                           {Delivery::Failed, u"HTTP 404 (no_service)"_s},
                                           {Delivery::Failed, u"HTTP 307"_s},
                                           {Delivery::Retrying, u"HTTP 429"_s},
@@ -82,7 +86,7 @@ private slots:
         QString order;
         for (const auto& post : server.posts())
             order += post[u"cluster"].toString();
-        QCOMPARE(order, u"aabcdd");
+        QCOMPARE(order, u"abbbcdd");
         QVERIFY(elapsed.elapsed() >= 1000);
         QVERIFY(elsewhere.posts().isEmpty());
     }
