@@ -2932,6 +2932,8 @@
     <translation>Broker %1 hat nicht geantwortet</translation></message>
   <message><source>some partitions in Kafka have no leader</source>
     <translation>einige Partitionen in Kafka keinen Leader haben</translation></message>
+  <message><source>some topics may be hidden from this login</source>
+    <translation>diese Anmeldung sieht möglicherweise nicht alle Topics</translation></message>
   <message><source>the cluster has not answered yet</source>
     <translation>der Cluster hat noch nicht geantwortet</translation></message>
   <message><source>there is no connection to the cluster</source>
@@ -9614,6 +9616,8 @@
     <translation>Änderung eines anderen Clients rückgängig machen</translation></message>
   <message><source>Undo: %1</source>
     <translation>Rückgängig: %1</translation></message>
+  <message><source>Undoing the creation of a topic also deletes the messages written to it since.</source>
+    <translation>Wird das Erstellen eines Topics rückgängig gemacht, werden auch die seitdem hineingeschriebenen Nachrichten gelöscht.</translation></message>
   <message><source>Watched</source>
     <translation>Beobachtet</translation></message>
   <message><source>What has been changed again since stays as it is. Deleted messages do not return.</source>

@@ -2932,6 +2932,8 @@
     <translation>Broker %1 未响应</translation></message>
   <message><source>some partitions in Kafka have no leader</source>
     <translation>Kafka 中部分分区没有 Leader</translation></message>
+  <message><source>some topics may be hidden from this login</source>
+    <translation>此登录身份可能看不到全部主题</translation></message>
   <message><source>the cluster has not answered yet</source>
     <translation>集群尚未响应</translation></message>
   <message><source>there is no connection to the cluster</source>
@@ -9614,6 +9616,8 @@
     <translation>撤销其他客户端的变更</translation></message>
   <message><source>Undo: %1</source>
     <translation>撤销：%1</translation></message>
+  <message><source>Undoing the creation of a topic also deletes the messages written to it since.</source>
+    <translation>撤销主题的创建也会删除此后写入该主题的消息。</translation></message>
   <message><source>Watched</source>
     <translation>观察所得</translation></message>
   <message><source>What has been changed again since stays as it is. Deleted messages do not return.</source>
