@@ -83,7 +83,7 @@ void declareListChanges(operations::Registry& registry) {
     registry.add({.id = u"state changes"_s,
                   .title = Text::tr("List changes to topics, settings, ACLs and quotas, whoever made them"),
                   .description = Text::tr("It compares the cluster with what Samsa last saw, in the window, in samsa "
-                                          "watch or with this command. Each change was made between two times."),
+                                          "watch or with this command. It knows only the period of a change."),
                   .parameters = {{.name = u"since"_s,
                                   .help = Text::tr("Only changes from this time on, such as 2h or 2026-11-26."),
                                   .defaultValue = u"7d"_s,

@@ -22,7 +22,7 @@ using models::problems::Subject;
 RuleEditor::RuleEditor(const Monitor& monitor, changes::ChangeFlow& flow, const std::optional<Rule>& existing,
                        QWidget* near)
     : Dialog(existing ? tr("Edit alert rule") : tr("Add alert rule"),
-             tr("Samsa notifies you when the problem has lasted, and again when it ends."), near)
+             tr("Samsa notifies you when the problem has lasted long enough, and again when it ends."), near)
     , m_takenIds(existing ? QStringList() : monitor.rules().keys())
     , m_names(new QStringListModel(this))
     , m_form(widgets::formLayout())
@@ -121,7 +121,7 @@ models::Result<Rule> RuleEditor::wanted() const {
 QString RuleEditor::noteFor(const Rule& rule) const {
     QStringList sentences;
     if (const QString limit = limitText(rule); !limit.isEmpty())
-        sentences.append(tr("The alert fires at %1.").arg(limit));
+        sentences.append(tr("The rule's limit is %1.").arg(limit));
     if (rule.spec().takesPattern()) {
         const QStringList names = m_names->stringList();
         const auto matching = std::ranges::count_if(
