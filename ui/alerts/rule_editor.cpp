@@ -121,7 +121,7 @@ models::Result<Rule> RuleEditor::wanted() const {
 QString RuleEditor::noteFor(const Rule& rule) const {
     QStringList sentences;
     if (const QString limit = limitText(rule); !limit.isEmpty())
-        sentences.append(tr("The rule's limit is %1.").arg(limit));
+        sentences.append(tr("The alert fires with %1.").arg(limit));
     if (rule.spec().takesPattern()) {
         const QStringList names = m_names->stringList();
         const auto matching = std::ranges::count_if(
