@@ -166,8 +166,11 @@ public:
         m_past.record = replayed.record;
         for (const auto& [key, pieces] : replayed.read.asKeyValueRange())
             m_read[key] += pieces;
-        for (const PartitionPast& partition : partitions)
+        for (const PartitionPast& partition : partitions) {
             m_doubtfulSteps += partition.doubtfulSteps();
+            for (const past::Commit& commit : partition.commits())
+                m_stepsWithCommits.insert(series::roundedDown(commit.timeMs, m_past.period.stepMs));
+        }
     }
 
     GroupPast finish() {
@@ -211,6 +214,23 @@ private:
         return Text::tr("the commits from that time do not show how much was read");
     }
 
+    /// Steps with equal amounts have merged into one piece, and a part of a piece is not exact. So this separates those
+    /// that have commits of their own.
+    [[nodiscard]] series::Pieces separateSteps(const series::Pieces& pieces) const {
+        const qint64 stepMs = m_past.period.stepMs;
+        series::Pieces parts;
+        for (const Piece& piece : pieces) {
+            qint64 fromMs = piece.startMs;
+            for (qint64 cutMs = series::roundedUp(fromMs + 1, stepMs); cutMs < piece.endMs; cutMs += stepMs) {
+                if (piece.amount > 0 && m_stepsWithCommits.contains(cutMs - stepMs) &&
+                    m_stepsWithCommits.contains(cutMs))
+                    parts.append(series::partOf(piece, std::exchange(fromMs, cutMs), cutMs));
+            }
+            parts.append(series::partOf(piece, fromMs, piece.endMs));
+        }
+        return parts;
+    }
+
     /// The line ends at the last commit, as a watched one does, so the time after that has no doubt.
     [[nodiscard]] Reconstruction readSeries(series::Pieces pieces) const {
         const past::Period& period = m_past.period;
@@ -231,8 +251,10 @@ private:
         }
         if (series.pieces.isEmpty() || m_past.replayed.last().second < period.toMs)
             noteHoleBefore(period.toMs);
-        if (period.fromMs % period.stepMs == 0)
+        if (period.fromMs % period.stepMs == 0) {
             series::thin(series.pieces, period.stepMs, period.toMs);
+            series.pieces = separateSteps(series.pieces);
+        }
         return series;
     }
 
@@ -246,6 +268,7 @@ private:
     QSet<QString> m_inexactTopics;
     series::PiecesByKey m_read;
     QList<std::pair<qint64, qint64>> m_doubtfulSteps;
+    QSet<qint64> m_stepsWithCommits; ///< By their starts.
 };
 
 } // namespace

@@ -104,8 +104,7 @@ public:
             }
     }
 
-    QList<Span> disturbed;   ///< Samsa could not know what was read then.
-    QList<Span> evenReading; ///< "shipping" read the same number of messages in each step then.
+    QList<Span> disturbed; ///< Samsa could not know what was read then.
     QList<Span> recreations;
     QList<PlantedChange> changes;
 
@@ -129,14 +128,13 @@ private:
         return static_cast<double>(m_model.topics.constFind(line.key.entity)->undatedIn(span));
     }
 
-    /// Equal steps share one piece, and a part of a piece is never called exact. Its amount must still be right.
+    /// A quiet topic has long pieces, and a part of a piece is never called exact. Its amount must still be right.
     [[nodiscard]] bool isReconstructed(const Line& line, const series::Total& total, const Span& step) const {
         const QString& name = line.key.entity;
-        const bool hasEqualSteps =
-            name == u"audit" || name == u"auditor" || (name == u"shipping" && overlaps(evenReading, step));
+        const bool isQuiet = name == u"audit" || name == u"auditor";
         const double error = std::abs(total.amount - line.truth->between(step.fromMs, step.toMs));
         return total.isExact || undatedIn(line, {step.fromMs - 2 * kMinuteMs, step.toMs + 2 * kMinuteMs}) > 0 ||
-               (hasEqualSteps && error <= toleranceOf(line));
+               (isQuiet && error <= toleranceOf(line));
     }
 
     /// Nobody knows when between two polls, or two commits, a message came.
