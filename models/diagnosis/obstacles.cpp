@@ -162,14 +162,23 @@ bool hasCommittedWithoutMember(const History& history, const Reader& reader) {
     return count > 1 || (count == 1 && (!history.hasProtocol || reader.commits.last().waitMs < kUnreadMinMs));
 }
 
+/// A job is away for longer than it runs. Polls may shift both times by so much that a close result needs a second run.
+bool isMostlyAway(const QList<Member>& departed) {
+    constexpr qint64 kBeyondDoubtMs = 60'000;
+    const auto surplusMs = [&departed](qsizetype index) {
+        const Member member = departed.value(index);
+        return (member.joinedMs - departed.value(index - 1).leftMs) - (member.leftMs - member.joinedMs);
+    };
+    const qint64 lastMs = surplusMs(departed.size() - 1);
+    return lastMs >= kBeyondDoubtMs || (lastMs >= 0 && lastMs + surplusMs(departed.size() - 2) >= 0);
+}
+
 /// Whether the members come one after the other, and the last one left after reading what it had found.
 bool runsAsJob(const History& history) {
     if (history.departed.isEmpty() || history.rebalancingSinceMs > 0)
         return false;
     const Member& last = history.departed.last();
-    // A job is away for longer than it runs.
-    const qint64 awayMs = last.joinedMs - history.departed.value(history.departed.size() - 2).leftMs;
-    return last.joinedMs > 0 && awayMs >= last.leftMs - last.joinedMs &&
+    return last.joinedMs > 0 && isMostlyAway(history.departed) &&
            std::ranges::all_of(history.members, [&](const Member& each) { return each.joinedMs > last.leftMs; }) &&
            std::ranges::all_of(history.partitions, [&](const PartitionHistory& each) {
                return each.clearMs >= last.joinedMs ||
