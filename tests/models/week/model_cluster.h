@@ -17,6 +17,7 @@ using namespace Qt::StringLiterals;
 constexpr qint64 kMinuteMs = 60'000, kHourMs = 60 * kMinuteMs, kDayMs = 24 * kHourMs;
 constexpr qint64 kStartMs = 1'800'000'000'000 / kDayMs * kDayMs;
 constexpr qint64 kTickMs = 5000;
+constexpr qint64 kCleanupMs = 5 * kMinuteMs;
 constexpr int kPartitions = 2;
 
 /// The number of the last tick at or before that time.
@@ -181,7 +182,7 @@ struct ModelCluster {
 
 private:
     void write(Topic& topic) {
-        constexpr qint64 kWaveMs = 23 * kMinuteMs, kCleanupMs = 5 * kMinuteMs;
+        constexpr qint64 kWaveMs = 23 * kMinuteMs;
         const double phase = 2 * std::numbers::pi * static_cast<double>(nowMs % kWaveMs) / kWaveMs;
         const double rate = topic.isSilent ? 0 : topic.rate * (1 + topic.waves * std::sin(phase));
         qint64 written = std::exchange(topic.toResend, 0);

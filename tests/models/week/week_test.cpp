@@ -1,5 +1,5 @@
 // Samsa watches a model of a cluster for a week of virtual time, and must never contradict it. SAMSA_SEEDS=20 tries
-// more weeks, beginning with SAMSA_FIRST_SEED.
+// more weeks, beginning with SAMSA_FIRST_SEED. SAMSA_TRACE_HOUR=121 prints the diagnoses of that hour and the next.
 #include "tests/models/week/figure_checks.h"
 #include "tests/models/week/problem_checks.h"
 #include "tests/support/test_registry.h"
@@ -167,6 +167,18 @@ private:
             suspend(ms, midway);
     }
 
+    void trace() {
+        static const qint64 fromMs = kStartMs + qEnvironmentVariableIntValue("SAMSA_TRACE_HOUR") * kHourMs;
+        if (fromMs == kStartMs || !Span{fromMs, fromMs + 2 * kHourMs}.contains(m_model.nowMs))
+            return;
+        for (const QString& id : m_model.groups.keys()) {
+            const auto summary = diagnosis::Diagnoser::of(&m_watcher->clusterSession())->freshSummary(id);
+            qInfo().noquote() << timeText(m_model.nowMs) << m_model.nowMs % kMinuteMs / 1000 << id
+                              << m_model.lagAt(id, m_model.nowMs) << summary->headline() << summary->progress().evidence
+                              << timeText(summary->progress().sinceMs);
+        }
+    }
+
     void watch(qint64 ms) {
         for (const qint64 untilMs = m_model.nowMs + ms; m_model.nowMs < untilMs;) {
             m_model.tick();
@@ -176,6 +188,8 @@ private:
             const qint64 slowMs = m_random.bounded(50) == 0 ? m_random.bounded(3000) : 10;
             const qint64 beforeMs = m_random.bounded(2) * slowMs;
             m_watcher->take(m_watcher->ask(beforeMs), slowMs - beforeMs);
+            m_pollsMs.append(m_model.nowMs);
+            trace();
             m_problems.checkWindow(*m_watcher);
             if (m_model.groups[u"shipping"_s].mode == Mode::Flickering)
                 m_watcher->followMembers(u"shipping"_s);
@@ -230,9 +244,7 @@ private:
 
     /// The first restart may be a deployment, and only two that are missing show that it was the last.
     void keepRestarting() {
-        const qint64 ms = minutes(30, 50);
-        m_figures.evenReading.append({m_model.nowMs, m_model.nowMs + ms});
-        Planted& planted = breakGroup(u"shipping"_s, Mode::Restarting, Kind::Rebalancing, ms);
+        Planted& planted = breakGroup(u"shipping"_s, Mode::Restarting, Kind::Rebalancing, minutes(30, 50));
         planted.startsWithinMs = 2 * kMinuteMs + kPollMaxMs;
         planted.endsWithinMs += 2 * kMinuteMs;
     }
@@ -242,7 +254,6 @@ private:
         Group& group = m_model.groups[id];
         const double usual = std::exchange(group.speed, speed);
         const bool isAway = !m_watcher;
-        m_figures.evenReading.append({m_model.nowMs, m_model.nowMs + ms + 10 * kMinuteMs});
         const Span span = watchIncident(ms, id == u"shipping");
         if (m_watcher && id == u"analytics")
             checkRates(id);
@@ -268,22 +279,50 @@ private:
                                   .arg(truth));
     }
 
+    /// The last poll before that time, and the next one.
+    [[nodiscard]] Span pollsAround(qint64 timeMs) const {
+        const auto next = std::ranges::lower_bound(m_pollsMs, timeMs);
+        return {*std::prev(next), next == m_pollsMs.end() ? m_model.nowMs : *next};
+    }
+
+    /// Polls see only how far the offsets got. If "analytics" was seen at full speed since `fastMs`, and loses no more
+    /// than it reads between two polls, they see the same as if it had read twice as fast for a moment and lost
+    /// nothing.
+    [[nodiscard]] bool looksLikeReading(qint64 lossMs, qint64 fastMs) const {
+        const Group& group = *m_model.groups.constFind(u"analytics"_s);
+        const auto [beforeMs, afterMs] = pollsAround(lossMs);
+        return beforeMs > fastMs &&
+               group.losses[lossMs] <= static_cast<qint64>(group.speed) * (afterMs - beforeMs) / 1000;
+    }
+
+    /// When "analytics" last lost messages, or escaped so narrowly that no poll saw it ahead of the deletion.
+    [[nodiscard]] qint64 lastPossibleLossMs() const {
+        const Group& group = *m_model.groups.constFind(u"analytics"_s);
+        const Topic& topic = *m_model.topics.constFind(group.topic);
+        const qint64 lastMs = group.losses.lastKey(), nextMs = lastMs + kCleanupMs;
+        if (nextMs > m_model.nowMs)
+            return lastMs;
+        const auto& seen = group.statesAfterTicks[tickOf(pollsAround(nextMs).fromMs)].commits;
+        const auto& begins = topic.endsAfterTicks[tickOf(nextMs - topic.retentionMs)];
+        return seen[0] < begins[0] || seen[1] < begins[1] ? nextMs : lastMs;
+    }
+
     /// Plants what "analytics" has lost since `fromMs`. If it kept reading, nobody can count the losses of a break.
     void plantLosses(qint64 fromMs, bool keptReading) {
         const QString id = u"analytics"_s;
         const Group& group = m_model.groups[id];
-        // Once it is at full speed again, a jump over deleted messages looks like reading.
-        const qint64 fastMs = m_problems.planted.last().span.toMs - (keptReading ? kPollMaxMs : 0);
-        const Span span{group.losses.upperBound(fromMs).key(), std::prev(group.losses.upperBound(fastMs)).key()};
+        const qint64 lastMs = group.losses.lastKey();
+        const bool mayMissLast = looksLikeReading(lastMs, m_problems.planted.last().span.toMs);
+        const Span span{group.losses.upperBound(fromMs).key(), mayMissLast ? lastMs - kCleanupMs : lastMs};
         Planted planted{Kind::Expired, id, span};
-        planted.endsWithinMs = group.losses.lastKey() - span.toMs + 2 * kPollMaxMs + kTickMs;
+        planted.endsWithinMs = lastPossibleLossMs() - span.toMs + 2 * kPollMaxMs + kTickMs;
         planted.isWatched = m_watcher != nullptr;
         planted.mayBeUnknown = !m_watcher;
         // A consumer that returns just before a deletion may read some of it first, between two polls.
         planted.lostMost = static_cast<qint64>(group.speed) * kPollMaxMs / 1000;
         for (auto loss = group.losses.upperBound(fromMs); loss != group.losses.end(); ++loss) {
             const bool isHidden = keptReading && overlaps(m_figures.disturbed, {loss.key() - 1, loss.key() + 1});
-            planted.lostLeast += isHidden || loss.key() > fastMs || !m_watcher ? 0 : *loss;
+            planted.lostLeast += isHidden || loss.key() > span.toMs || !m_watcher ? 0 : *loss;
             planted.lostMost += *loss;
         }
         // The first loss cannot be seen if it was in a break, or if the consumer could have read as much since the last
@@ -460,6 +499,7 @@ private:
     ProblemChecks m_problems{m_findings};
     std::unique_ptr<Watcher> m_watcher;
     qint64 m_nextPollMs = 0;
+    QList<qint64> m_pollsMs;
     QList<Problem> m_reconstructed; ///< Those that are not in the log yet.
     qint64 m_closedMs = 0;
 };
