@@ -49,9 +49,12 @@ ui::overview::Attention attentionOfAll(const QList<ClusterFacts>& clusters) {
     using Standing = ClusterFacts::Standing;
     ui::overview::Attention all;
     QList<qint64> muted;
+    QList<ui::shell::Problem> recovering;
     for (const ClusterFacts& facts : clusters) {
-        for (const auto& problem : ui::overview::attentionOf(facts.key, facts.attention).problems)
-            all.problems.append(withinAllClusters(problem, facts.key));
+        const auto problems = ui::overview::attentionOf(facts.key, facts.attention).problems;
+        for (qsizetype i = 0; i < problems.size(); ++i)
+            (facts.attention.problems[i].isRecovering ? recovering : all.problems)
+                .append(withinAllClusters(problems[i], facts.key));
         if (facts.attention.muted)
             muted += facts.attention.muted->records;
         const bool isUnchecked = facts.standing == Standing::Troubled
@@ -61,6 +64,7 @@ ui::overview::Attention attentionOfAll(const QList<ClusterFacts>& clusters) {
             all.unchecked.append(facts.answers ? AllClustersText::tr("parts of %1").arg(facts.name) : facts.name);
         all.isChecking = all.isChecking || facts.standing == Standing::Checking;
     }
+    all.problems += recovering;
     if (!muted.isEmpty())
         all.muted = {.tone = ui::theme::Tone::Neutral,
                      .label = AllClustersText::tr("Muted"),

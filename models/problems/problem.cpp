@@ -21,10 +21,13 @@ QString labelOf(const Problem& problem) {
 }
 
 QString sentenceOf(const Problem& problem) {
+    Problem told = problem;
+    if (told.isOpen()) // One that looks fine again is told in the past tense.
+        told.endMs = told.recoveringSinceMs;
     const KindSpec& spec = specOf(problem.kind);
-    if (QString detailed = spec.detailed != nullptr ? spec.detailed(problem) : QString(); !detailed.isEmpty())
+    if (QString detailed = spec.detailed != nullptr ? spec.detailed(told) : QString(); !detailed.isEmpty())
         return detailed;
-    const QString sentence = (problem.isOpen() ? spec.present : spec.past).text();
+    const QString sentence = (told.isOpen() ? spec.present : spec.past).text();
     return spec.subject == Subject::Cluster ? sentence : sentence.arg(problem.subject);
 }
 

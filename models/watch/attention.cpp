@@ -19,11 +19,12 @@ bool isOfHealth(const Problem& problem) {
     return problem.kind >= Problem::Kind::Unreachable && problem.kind <= Problem::Kind::UnderReplicated;
 }
 
-/// A stalled group is also over its limit on lag, which needs no second row.
+/// A stalled group is also over its limit on lag, which needs no second row while the stall goes on.
 bool repeatsAnother(const Problem& problem, const problems::ProblemLog& log, qint64 nowMs) {
     const Problem* other =
         problem.kind == Problem::Kind::Lag ? log.find(Problem::Kind::Behind, problem.subject) : nullptr;
-    return other != nullptr && other->isMuted(nowMs) == problem.isMuted(nowMs);
+    return other != nullptr && other->isMuted(nowMs) == problem.isMuted(nowMs) &&
+           (other->recoveringSinceMs == 0 || problem.recoveringSinceMs > 0);
 }
 
 /// The row of a group's problem also stands for the record of its lag, so that muting the row mutes both.

@@ -34,6 +34,7 @@ struct ProblemRow {
     QList<qint64> records = {}; ///< Their IDs, by which ProblemLog::mute() takes them.
     /// The records of the same groups' lag, which have no row and are not counted. They are muted with the others.
     QList<qint64> repeated = {};
+    bool isRecovering = false; ///< Its problems look fine again. Such a row is not severe, and follows all others.
     bool operator==(const ProblemRow&) const = default;
 };
 

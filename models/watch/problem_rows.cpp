@@ -16,13 +16,11 @@ using problems::Problem;
 
 namespace {
 
-bool isRecovering(const Problem& problem) {
-    return problem.recoveringSinceMs > 0;
-}
-
-/// A group in a crash loop looks fine again and again, so its row stays as it is until the problem has ended.
-bool hasEased(const Problem& problem) {
-    return isRecovering(problem) && !problem.isOfGroup();
+/// Kafka deletes messages every five minutes by default, so a shorter time without a loss says nothing.
+bool isRecovering(const Problem& problem, qint64 nowMs) {
+    constexpr qint64 kLossesApartMs = 6 * 60'000LL;
+    return problem.recoveringSinceMs > 0 &&
+           (problem.kind != Problem::Kind::Expired || nowMs - problem.recoveringSinceMs > kLossesApartMs);
 }
 
 /// "14:03", with the day if that is not today.
@@ -49,13 +47,13 @@ QStringList boldNamesOf(const Problem& problem) {
 
 QString sentenceOfRecord(const Problem& problem, const RowSource& source) {
     constexpr qint64 kSeenRecentlyMs = 5 * 60'000LL;
+    const bool looksFine = isRecovering(problem, source.nowMs);
     if (problem.kind == Problem::Kind::Expired) // The messages stay lost, whatever the group does now.
-        return sentenceOf(problem);
-    if (isRecovering(problem)) {
-        Problem past = problem;
-        past.endMs = problem.recoveringSinceMs;
-        return Text::tr("%1 It looks fine now, and Samsa is checking that it stays that way.").arg(sentenceOf(past));
-    }
+        return looksFine ? Text::tr("%1 It has lost none since %2.")
+                               .arg(sentenceOf(problem), minuteText(problem.seenMs, source.nowMs))
+                         : sentenceOf(problem);
+    if (looksFine)
+        return Text::tr("%1 It looks fine now, and Samsa is checking that it stays that way.").arg(sentenceOf(problem));
     // Some judges go on without Kafka, and have just seen their problems.
     constexpr qint64 kJustSeenMs = 5000;
     if (source.nowMs - problem.seenMs > (source.isUnreachable ? kJustSeenMs : kSeenRecentlyMs))
@@ -105,11 +103,11 @@ QString patternOfFinding(const diagnosis::Finding& finding) {
 
 /// It is empty unless the group's diagnosis is alarming now, or says that it is catching up.
 QString sentenceOfDiagnosis(const Problem& problem, const RowSource& source) {
-    if (!problem.isOfProgress() || !source.diagnosisOf)
+    if (!problem.isOfProgress() || !source.diagnosisOf || isRecovering(problem, source.nowMs))
         return {};
     const auto diagnosis = source.diagnosisOf(problem.subject);
     const diagnosis::Finding& finding = diagnosis->progress();
-    const bool mayCatchUp = problem.kind == Problem::Kind::Behind && !isRecovering(problem);
+    const bool mayCatchUp = problem.kind == Problem::Kind::Behind;
     const QString pattern = isAlarming(finding.cause) || mayCatchUp ? patternOfFinding(finding) : QString();
     if (!pattern.contains(u"%2"))
         return QString(pattern).replace(u"%1"_s, problem.subject);
@@ -120,13 +118,13 @@ QString sentenceOfDiagnosis(const Problem& problem, const RowSource& source) {
 void linkRecords(ProblemRow& row, const QList<Problem>& problems) {
     for (const Problem& problem : problems) {
         row.records.append(problem.id);
-        row.isSevere = row.isSevere || (problem.isSevere && !hasEased(problem));
+        row.isSevere = row.isSevere || problem.isSevere;
     }
 }
 
 ProblemRow rowOfOne(const Problem& problem, const RowSource& source) {
     ProblemRow row{.kind = problem.kind,
-                   .label = hasEased(problem) ? Text::tr("Recovering") : labelOf(problem),
+                   .label = labelOf(problem),
                    .sentence = sentenceOfDiagnosis(problem, source),
                    .names = boldNamesOf(problem),
                    .sinceMs = problem.startMs,
@@ -147,8 +145,9 @@ problems::Button buttonToGroups(const QList<Problem>& problems) {
 
 /// The problems are of one kind, which has subjects.
 ProblemRow rowOfSeveral(const QList<Problem>& problems) {
-    const Problem& worst = *std::ranges::max_element(
-        problems, {}, [](const Problem& each) { return std::pair(!hasEased(each), each.amount); });
+    const Problem& worst = *std::ranges::max_element(problems, {}, [](const Problem& each) {
+        return std::pair(each.recoveringSinceMs == 0 || each.kind == Problem::Kind::Expired, each.amount);
+    });
     ProblemRow row{.kind = worst.kind,
                    .label = labelOf(worst),
                    .sentence =
@@ -165,10 +164,8 @@ QString badgeOf(const KindSpec& spec, const QList<Problem>& problems) {
         spec.limit.role == problems::LimitSpec::Role::Filters &&
         (spec.limit.unit == problems::Unit::Partitions || spec.limit.unit == problems::Unit::Messages);
     FigureSum sum;
-    for (const Problem& problem : problems) {
-        if (!hasEased(problem))
-            sum.add(countsValue ? problem.value : Figure{1, {}});
-    }
+    for (const Problem& problem : problems)
+        sum.add(countsValue ? problem.value : Figure{1, {}});
     const Figure count = sum.total();
     if (count.value <= 0)
         return {};
@@ -187,6 +184,24 @@ QList<ProblemRow> rowsOfKind(const KindSpec& spec, const QList<Problem>& problem
     for (const Problem& problem : problems) {
         rows.append(rowOfOne(problem, source));
         rows.last().badge = badgeOf(spec, hasOwnPlaces ? QList{problem} : problems);
+    }
+    return rows;
+}
+
+QList<ProblemRow> rowsOfRecovering(const KindSpec& spec, const QList<Problem>& problems, const RowSource& source) {
+    QList<ProblemRow> rows = rowsOfKind(spec, problems, source);
+    for (ProblemRow& row : rows) {
+        if (row.records.size() > 1) {
+            row.sentence = Text::tr("%Ln problem(s) look fine now, and Samsa is checking that they stay that way: %1.",
+                                    nullptr, static_cast<int>(row.records.size()))
+                               .arg(row.label);
+            row.names.clear();
+            row.button.place.view.remove(u"only"_s);
+        }
+        row.label = Text::tr("Recovering");
+        row.badge.clear();
+        row.isSevere = false;
+        row.isRecovering = true;
     }
     return rows;
 }
@@ -219,20 +234,15 @@ ProblemRow rowOfSeveralKinds(const QList<Problem>& muted) {
 } // namespace
 
 QList<ProblemRow> rowsOf(const QList<Problem>& problems, const RowSource& source) {
-    QMap<Problem::Kind, QList<Problem>> byKind;
-    QSet<qint64> recovering;
-    for (const Problem& problem : problems) {
-        byKind[problem.kind].append(problem);
-        if (isRecovering(problem))
-            recovering.insert(problem.id);
-    }
+    QMap<Problem::Kind, QList<Problem>> active, recovering;
+    for (const Problem& problem : problems)
+        (isRecovering(problem, source.nowMs) ? recovering : active)[problem.kind].append(problem);
     QList<ProblemRow> rows;
     for (const KindSpec& spec : problems::allKinds())
-        rows += rowsOfKind(spec, byKind.value(spec.kind), source);
-    // Among equally severe problems, those that look fine again come last.
-    std::ranges::stable_sort(rows, {}, [&recovering](const ProblemRow& row) {
-        return std::pair(!row.isSevere, row.records.size() == 1 && recovering.contains(row.records.first()));
-    });
+        rows += rowsOfKind(spec, active.value(spec.kind), source);
+    std::ranges::stable_partition(rows, &ProblemRow::isSevere);
+    for (const KindSpec& spec : problems::allKinds())
+        rows += rowsOfRecovering(spec, recovering.value(spec.kind), source);
     return rows;
 }
 

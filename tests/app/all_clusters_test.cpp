@@ -92,6 +92,16 @@ private slots:
             QVERIFY(!headlineOf({facts(u"a"_s, Fine), facts(u"b"_s, standing)}).contains(u"fine"));
     }
 
+    void aRecoveringClusterDoesNotLead() {
+        using enum ui::clusters::ClusterFacts::Standing;
+        QList clusters{facts(u"production"_s, Troubled), facts(u"staging"_s, Troubled)};
+        clusters[0].isProduction = clusters[0].answers = true;
+        clusters[0].attention.problems = {{.isRecovering = true}};
+        QVERIFY(ui::clusters::headlineOf({clusters[0]}).startsWith(u"production is recovering."));
+        ui::clusters::sortByUrgency(clusters);
+        QVERIFY(ui::clusters::headlineOf(clusters).startsWith(u"staging needs you."));
+    }
+
     void productionComesFirstAndAProblemIsMutedInItsOwnCluster() {
         Rig::attempt([](Rig& rig) {
             rig.openWindow();

@@ -79,6 +79,10 @@ QString worstOf(const models::watch::ProblemRow& row, const ClusterSession& sess
     return row.records.size() == 1 && record != open.end() ? sentenceOf(*record) : row.sentence;
 }
 
+bool isOnlyRecovering(const ClusterFacts& facts) {
+    return facts.answers && !facts.attention.problems.isEmpty() && facts.attention.problems.first().isRecovering;
+}
+
 State stateOfAttention(const models::watch::Attention& attention) {
     switch (attention.state) {
     case ClusterState::Severe:
@@ -228,8 +232,8 @@ void sortByUrgency(QList<ClusterFacts>& clusters) {
     std::ranges::sort(clusters, {}, [](const ClusterFacts& facts) {
         // A cluster that is checked again and again must not jump between two places.
         const Standing standing = facts.standing == Standing::Checking ? Standing::Fine : facts.standing;
-        return std::tuple(standing, !facts.isProduction, facts.tone != Tone::Bad, facts.isLocal,
-                          facts.name.toCaseFolded(), facts.key);
+        return std::tuple(standing, isOnlyRecovering(facts), !facts.isProduction, facts.tone != Tone::Bad,
+                          facts.isLocal, facts.name.toCaseFolded(), facts.key);
     });
 }
 
@@ -237,8 +241,11 @@ QString headlineOf(const QList<ClusterFacts>& clusters) {
     const auto count = [&clusters](Standing standing) {
         return static_cast<int>(std::ranges::count(clusters, standing, &ClusterFacts::standing));
     };
-    if (const int troubled = count(Standing::Troubled); troubled > 0) {
+    if (count(Standing::Troubled) > 0) {
         const ClusterFacts& first = clusters.first();
+        if (isOnlyRecovering(first))
+            return FactsText::tr("%1 is recovering. %2").arg(first.name, first.worst);
+        const auto troubled = count(Standing::Troubled) - std::ranges::count_if(clusters, isOnlyRecovering);
         return (troubled > 1 ? FactsText::tr("%1 needs you first. %2") : FactsText::tr("%1 needs you. %2"))
             .arg(first.name, first.worst);
     }

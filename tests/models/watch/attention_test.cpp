@@ -121,6 +121,27 @@ private slots:
         QVERIFY(cluster.attention().state == State::Fine);
     }
 
+    void recoveringProblemsFollowAllOthersAndAreNotCountedWithThem() {
+        Cluster cluster;
+        for (const auto& group : {u"a"_s, u"b"_s, u"c"_s})
+            record(cluster, Kind::Stalled, group, 5);
+        record(cluster, Kind::Stalled, u"recovered"_s, 9000);
+        cluster.log().report({.kind = Kind::Expired, .subject = u"slow"_s, .isSevere = true}, cluster.nowMs);
+        record(cluster, Kind::Stopped, u"old"_s);
+        cluster.log().reportFine(Kind::Stalled, u"recovered"_s, cluster.nowMs);
+        cluster.log().reportFine(Kind::Expired, u"slow"_s, cluster.nowMs);
+        const auto rowsAfter = [&](qint64 minutes) {
+            return models::watch::attentionOf(cluster.log(), cluster.nowMs + minutes * 60'000).problems;
+        };
+        QCOMPARE(rowsAfter(0)[0].sentence, u"3 groups are stalled, and a is furthest behind."_s);
+        QVERIFY(rowsAfter(5)[1].kind == Kind::Expired); // The next deletion may still come.
+        const auto rows = rowsAfter(7);
+        QCOMPARE(rows.size(), 4);
+        QVERIFY(rows[1].kind == Kind::Stopped);
+        QVERIFY(rows[2].isRecovering && rows[2].sentence.startsWith(u"Group recovered was stalled."));
+        QVERIFY(rows[3].isRecovering && !rows[3].isSevere && rows[3].sentence.contains(u"lost none since"));
+    }
+
     void mutedProblemsLeaveTheCounts() {
         Cluster cluster;
         cluster.brokers.brokers[0].state = cluster.brokers.brokers[1].state = BrokerState::NotResponding;
