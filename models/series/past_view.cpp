@@ -11,7 +11,18 @@ namespace models::series {
 namespace {
 constexpr qint64 kRetryMs = 5000; ///< after a failure
 
+/// A group whose unread messages are of unknown age may be the one that is furthest behind.
+bool hasUndatedBacklog(const MetricsStore& store, const SeriesKey& others, const QList<SeriesKey>& shown) {
+    return std::ranges::any_of(store.allSeries(Quantity::Lag, others.scope), [&](const auto& entry) {
+        const SeriesKey behind{Quantity::TimeBehind, others.scope, entry.first.entity};
+        return isAmongOthers(behind, others, shown) && store.newest(entry.first) > 0 &&
+               std::isnan(store.newest(behind));
+    });
+}
+
 double newestOfOthers(const MetricsStore& store, const SeriesKey& others, const QList<SeriesKey>& shown) {
+    if (others.quantity == Quantity::TimeBehind && hasUndatedBacklog(store, others, shown))
+        return kGap;
     double all = kGap;
     for (const auto& [key, series] : store.allSeries(others.quantity, others.scope)) {
         const double value = isAmongOthers(key, others, shown) ? store.newest(key) : kGap;

@@ -36,6 +36,11 @@ QList<Unchecked> unlistedGroups(const Round& round, Problem::Kind kind) {
     return unchecked;
 }
 
+/// Such a doubt passes within a minute.
+bool hasDoubtfulTimestamp(const session::Group& group) {
+    return std::ranges::any_of(group.partitions, &session::GroupPartition::unreadAtMost);
+}
+
 /// `lag` is one of the group's figures that says too little.
 Unchecked uncheckedGroup(const session::Group& group, const Figure& lag) {
     if (group.error)
@@ -44,7 +49,7 @@ Unchecked uncheckedGroup(const session::Group& group, const Figure& lag) {
     const QString& reason = lag.certainty.reason;
     return {.subject = group.id,
             .reason = reason.isEmpty() ? Text::tr("the lag of %1 is not known yet").arg(group.id) : reason,
-            .isAwaited = group.pending || reason.isEmpty()};
+            .isAwaited = group.pending || reason.isEmpty() || hasDoubtfulTimestamp(group)};
 }
 
 /// During its first seconds, a group with unread messages looks the same whether it reads or not.
@@ -77,6 +82,17 @@ QList<Unchecked> undecidedLosses(const Round& round) {
     return undecided;
 }
 
+/// For how many seconds a message has certainly been waiting.
+qint64 certainSecondsBehind(const session::Group& group, qint64 nowMs) {
+    qint64 ageMs = 0;
+    for (const session::GroupPartition& partition : group.partitions) {
+        const Figure age = partition.timeLagFigure(nowMs);
+        if (!partition.unreadAtMost && age.certainty.kind != Certainty::Kind::AtMost)
+            ageMs = std::max(ageMs, age.value);
+    }
+    return ageMs / 1000;
+}
+
 Problem measureLag(const session::Group& group, const QList<Subscription>& limits, qint64 nowMs) {
     Problem measured{.kind = Problem::Kind::Lag,
                      .subject = group.id,
@@ -90,6 +106,11 @@ Problem measureLag(const session::Group& group, const QList<Subscription>& limit
     const auto isExceededInTime = [&measured](const Subscription& limit) {
         return limit.unit == problems::Unit::Seconds && limit.covers(measured) && limit.isExceededBy(measured);
     };
+    // An age that may be too high can meet a limit, but only its certain part can exceed one.
+    const Certainty certainty = measured.seconds.certainty;
+    if ((certainty.kind == Certainty::Kind::AtMost || hasDoubtfulTimestamp(group)) &&
+        std::ranges::any_of(limits, isExceededInTime))
+        measured.seconds = {certainSecondsBehind(group, nowMs), Certainty::atLeast(certainty.reason)};
     if (std::ranges::any_of(limits, isExceededInTime))
         measured.details.insert(u"isInTime"_s, u"yes"_s);
     return measured;

@@ -52,6 +52,18 @@ class PastViewTest : public QObject {
     }
 
 private slots:
+    void theWorstOfTheOthersIsUnknownWhileOneHasAnUndatedBacklog() {
+        MetricsStore store;
+        PastView view(&store);
+        const auto behind = [](const QString& group) { return SeriesKey{Quantity::TimeBehind, Scope::Group, group}; };
+        const auto level = [](double value) { return Piece::ofLevel(kMidnightMs, kMidnightMs + 1000, value); };
+        const SeriesKey others = othersKey(Quantity::TimeBehind, Scope::Group);
+        store.add({{lag(u"a"_s), level(6)}, {behind(u"a"_s), level(3000)}, {lag(u"b"_s), level(200)}});
+        QVERIFY(std::isnan(view.newest(others)));
+        store.add({{behind(u"b"_s), level(104'000)}});
+        QCOMPARE(view.newest(others), 104'000);
+    }
+
     void init() { m_folder = std::make_unique<QTemporaryDir>(); }
 
     void totalsSurviveThinningMergingAndReopening_data() {

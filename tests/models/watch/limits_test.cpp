@@ -86,6 +86,23 @@ private slots:
         QCOMPARE(whyUnchecked(cluster, rule), u"broker 2 does not answer"_s);
     }
 
+    void anOldTimestampThatIsInDoubtExceedsNoLimit() {
+        Cluster cluster;
+        const Subscription rule{u"lag"_s, Kind::Lag, u"billing"_s, Unit::Seconds, 120};
+        cluster.log().setSubscriptions({rule});
+        auto& billing = cluster.addGroup(u"billing"_s, 5);
+        auto& partition = billing.partitions.emplaceBack();
+        partition.committed = partition.lag = 5;
+        billing.unreadSinceMs = partition.unreadSinceMs = cluster.nowMs - kHourMs;
+        partition.unreadAtMost = true;
+        cluster.run();
+        QVERIFY(cluster.log().open().isEmpty());
+        QVERIFY(cluster.log().whyUnchecked(rule).value_or(models::problems::Unchecked()).isAwaited);
+        billing.partitions.first().unreadAtMost = false;
+        cluster.run();
+        QVERIFY(sinceMs(cluster, rule, u"billing"_s) > 0);
+    }
+
     void aGroupThatIsStalledAndOverItsLimitHasOneRow() {
         Cluster cluster;
         cluster.log().setSubscriptions({{u"lag"_s, Kind::Lag, u"*"_s, Unit::Messages, 100}});
