@@ -1,6 +1,7 @@
 #include "models/activity/earlier_traffic.h"
 
 #include "models/base/names.h"
+#include "models/diagnosis/silence_rule.h"
 #include "models/past/topic_log.h"
 
 namespace models::activity {
@@ -11,8 +12,8 @@ using series::kMinuteMs;
 
 namespace {
 
-/// The judge of silent topics wants this many messages within ten minutes.
-constexpr qint64 kBusyMessagesMin = 120;
+constexpr auto kBusyMessagesMin = static_cast<qint64>(diagnosis::kSilenceMessages);
+/// Only this much of a topic's last traffic is looked up minute by minute.
 constexpr qint64 kBusyTimeMs = 12 * kMinuteMs;
 
 bool isPartlyWatchedAndQuiet(const timeline::TopicRecord& topic, const timeline::Timeline& timeline) {

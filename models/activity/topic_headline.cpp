@@ -3,6 +3,7 @@
 #include "models/activity/text.h"
 #include "models/base/format.h"
 #include "models/base/time_zone.h"
+#include "models/diagnosis/silence_rule.h"
 
 #include <cmath>
 
@@ -127,6 +128,14 @@ private:
         return static_cast<double>(counts[counts.size() / 2]);
     }
 
+    /// Traffic that was there at the start of the period may have gone on for any time.
+    [[nodiscard]] bool wasSteadyBefore(Run run) const {
+        const auto first = std::ranges::find_if(m_steps, [](const ActivityStep& step) { return step.messages != 0; });
+        return first == m_steps.begin() ||
+               diagnosis::isSteadyTraffic(m_steps[run.first].fromMs - first->fromMs,
+                                          static_cast<double>(m_activity.sum(0, run.first).messages));
+    }
+
     [[nodiscard]] std::optional<Run> unusualSilence() const {
         QList<Run> runs;
         for (qsizetype i = 0; i < m_steps.size(); ++i) {
@@ -145,7 +154,7 @@ private:
         const qint64 weekBefore = m_activity.sum(run.first, run.last).weekBefore;
         const bool isHabit =
             m_total.weekBefore != 0 && weekBefore >= 0 && static_cast<double>(weekBefore) < expected / 10;
-        if (expected < kNoticeableMessages || lengthInSteps(run) < 1 || isHabit)
+        if (expected < diagnosis::kSilenceMessages || !wasSteadyBefore(run) || lengthInSteps(run) < 1 || isHabit)
             return std::nullopt;
         return run;
     }

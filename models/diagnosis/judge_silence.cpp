@@ -1,6 +1,8 @@
 // Records the busy topics that have gone silent.
 #include "models/diagnosis/judge.h"
 
+#include "models/diagnosis/silence_rule.h"
+
 #include <algorithm>
 
 namespace models::diagnosis {
@@ -10,8 +12,6 @@ using problems::Problem;
 namespace {
 
 constexpr qint64 kSilenceLeastMs = 5 * 60'000LL;
-/// A steadily busy topic got messages in each of this many minutes.
-constexpr int kBusyMinutes = 10;
 constexpr qint64 kBusyMinuteMs = 60'000;
 
 /// A stretch between two readings in which a partition got messages.
@@ -54,14 +54,15 @@ double steadyRateOf(const QList<Rise>& rises, qint64 untilMs) {
             minutes[i].messages += isWatched && i == newest ? static_cast<double>(rise.messages) : 0;
         }
     }
-    int busy = 0;
+    qint64 busyMs = 0;
     double messages = 0;
     for (const Minute& minute : std::as_const(minutes)) {
         if (!minute.isBusy && !minute.isUnwatched)
             break;
         messages += minute.messages;
-        if (minute.isBusy && ++busy == kBusyMinutes)
-            return messages * 1000 / (kBusyMinutes * kBusyMinuteMs);
+        busyMs += minute.isBusy ? kBusyMinuteMs : 0;
+        if (isSteadyTraffic(busyMs, messages))
+            return messages * 1000 / static_cast<double>(busyMs);
     }
     return 0;
 }
@@ -100,12 +101,11 @@ timeline::TopicRecord withPastEnds(timeline::TopicRecord record, const QList<tim
 
 SilenceJudge::Expectation SilenceJudge::expectationOf(const Hearing& hearing, const QString& topic,
                                                       const timeline::TopicRecord& record, qint64 lastMessageMs) {
-    constexpr double kBusyPerSecond = 0.2;
     constexpr qint64 kTimesThePause = 3;
     constexpr qint64 kRememberedMs = 8 * 86'400'000LL; // A weekend's lull comes again after seven days.
     const QList<Rise> rises = risesOf(record);
     const double perSecond = steadyRateOf(rises, lastMessageMs);
-    if (perSecond < kBusyPerSecond)
+    if (perSecond <= 0)
         return {lastMessageMs};
     qint64 firstSeenMs = lastMessageMs;
     for (const timeline::Log& log : record.partitions)
@@ -118,7 +118,8 @@ SilenceJudge::Expectation SilenceJudge::expectationOf(const Hearing& hearing, co
             isPrecedent(earlier.startMs, endMs, lastMessageMs))
             pauseMs = std::max(pauseMs, endMs - earlier.startMs);
     }
-    return {lastMessageMs, std::max(kSilenceLeastMs, kTimesThePause * pauseMs), perSecond};
+    const auto noticeableMs = static_cast<qint64>(kSilenceMessages * 1000 / perSecond);
+    return {lastMessageMs, std::max({kSilenceLeastMs, noticeableMs, kTimesThePause * pauseMs}), perSecond};
 }
 
 void SilenceJudge::judgeTopic(const Hearing& hearing, const QString& topic, const timeline::TopicRecord& record) {
