@@ -30,12 +30,20 @@ Result<alerts::StoredAlerts> storedAlertsOf(store::Database* database, const ope
     return database->run<alerts::StoredAlerts>(read).result();
 }
 
-/// What a running watcher has recorded may no longer be visible in the cluster, such as a loss that a group has passed.
-void readRecordsOfWatcher(session::ClusterSession& session) {
-    if (workbench::WatchLock(session.key()).othersPriority() == workbench::WatchLock::Priority::None)
-        return;
-    session.setWritesHistory(false);
-    session.setHistory(workbench::sharedHistory().value_or(nullptr));
+bool isWatchedByAnother(const QString& key) {
+    return workbench::WatchLock(key).othersPriority() != workbench::WatchLock::Priority::None;
+}
+
+/// Leaves out the announcements of rules to which this run gives another limit.
+QList<alerts::Announcement> announcementsOf(const QList<alerts::Rule>& rules, const alerts::StoredAlerts& stored,
+                                            const client::ClientConfig& config) {
+    const QList<alerts::Rule> saved = stored.rulesFor(config);
+    QList<alerts::Announcement> announcements = stored.announcements;
+    announcements.removeIf([&](const alerts::Announcement& announced) {
+        const auto own = std::ranges::find(rules, announced.rule.id(), &alerts::Rule::id);
+        return own == rules.end() || std::ranges::count(saved, own->subscription(), &alerts::Rule::subscription) == 0;
+    });
+    return announcements;
 }
 
 } // namespace
@@ -67,8 +75,13 @@ Result<std::unique_ptr<LoneWatch>> LoneWatch::start(workbench::Cluster& cluster,
 
     auto watch = std::make_unique<LoneWatch>(
         session::SessionConfig{.key = info.key, .name = name, .client = info.config, .readOnly = true});
-    if (given.has(QStringLiteral("once")) && QFileInfo::exists(store::historyPath()))
-        readRecordsOfWatcher(watch->m_session);
+    // What a running watcher has recorded may no longer be visible in the cluster, such as a loss that a group has
+    // passed.
+    if (given.has(QStringLiteral("once")) && QFileInfo::exists(store::historyPath()) && isWatchedByAnother(info.key)) {
+        watch->m_session.setWritesHistory(false);
+        watch->m_session.setHistory(workbench::sharedHistory().value_or(nullptr));
+        watch->m_monitor.adopt(announcementsOf(rules, stored, info.config));
+    }
     for (const auto& rule : rules)
         watch->m_monitor.set(rule);
     new models::watch::Watcher(&watch->m_session,

@@ -1,6 +1,7 @@
 #include "models/activity/past_jobs.h"
 
 #include "models/problems/problem_log.h"
+#include "models/timeline/last_break.h"
 
 #include <algorithm>
 #include <ranges>
@@ -29,6 +30,15 @@ series::PiecesByKey watchedPieces(const PastJob& job, const QList<series::Series
         pieces += recent;
     }
     return all;
+}
+
+/// The diagnosis needs the timeline, so a watched time that is missing from it must be read like a gap.
+Pieces piecesInTimeline(Pieces watched, const timeline::Timeline& timeline) {
+    const qint64 untilMs = timeline::lastReadingBeforeBreakMs(timeline);
+    watched.removeIf([untilMs](const Piece& piece) { return piece.startMs >= untilMs; });
+    if (!watched.isEmpty() && watched.last().endMs > untilMs)
+        watched.last() = series::partOf(watched.last(), watched.last().startMs, untilMs);
+    return watched;
 }
 
 GroupPast withoutWatchedProblems(GroupPast past, const Pieces& watched, qint64 watchedSinceMs) {
@@ -173,7 +183,8 @@ Result<qint64> readClusterGaps(PastJob& job, QList<Reconstructor::SeenGroup> gro
     const auto takeUnwatched = [&](const GroupPast& past) {
         take(withoutWatchedProblems(past, watched, job.watchedSinceMs));
     };
-    for (const past::Period& gap : gapsIn(watched, job.period, job.watchedSinceMs)) {
+    const Pieces inTimeline = job.watched ? piecesInTimeline(watched, *job.watched) : watched;
+    for (const past::Period& gap : gapsIn(inTimeline, job.period, job.watchedSinceMs)) {
         if (gap.toMs < job.watchedSinceMs) // Only the newest gap can date a present backlog.
             for (Reconstructor::SeenGroup& group : groups)
                 group.hasBacklog = false;

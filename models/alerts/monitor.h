@@ -30,6 +30,8 @@ public:
     void removeRule(const QString& id);
     /// Each rule runs as `adjust` returns it, which must keep its ID. The saved rules stay as they are.
     void setAdjustment(std::function<Rule(const Rule&)> adjust);
+    /// For a monitor without a database: the alerts that another process has announced count as firing here too.
+    void adopt(const QList<Announcement>& announced) { m_announcements.restore(announced); }
     /// Deletes all rules and the history without announcing anything, for a cluster that was removed.
     void clear();
 

@@ -2,6 +2,7 @@
 #include "models/diagnosis/judge.h"
 
 #include "models/diagnosis/left_over.h"
+#include "models/timeline/last_break.h"
 
 #include <algorithm>
 
@@ -253,7 +254,11 @@ void endStandstillOfBreak(const Hearing& hearing, const GroupRecord& record, qin
     const Problem* open = hearing.problems.find(Problem::Kind::Stalled, record.group);
     if (open == nullptr || !isStandstill(open->kind) || open->seenMs >= resumedMs)
         return;
-    if (record.fromMs > open->seenMs) // The earlier offsets were not saved, so nothing can be compared.
+    // Nothing can be compared unless the offsets were saved during the standstill.
+    const bool hasOlderOffsets =
+        open->seenMs < hearing.timeline.resumedMs &&
+        timeline::lastReadingBeforeBreakMs(hearing.timeline) < hearing.problems.kindSinceMs(*open);
+    if (record.fromMs > open->seenMs || hasOlderOffsets)
         return;
     const auto concerned = progressIn(record, open->partitions);
     const qint64 unwatchedMs = std::max(open->seenMs, hearing.timeline.breakMs);

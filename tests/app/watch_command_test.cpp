@@ -125,6 +125,7 @@ private slots:
         consume(u"-e"_s);
         const auto later = samsa(u"watch -c dev --once --only expired"_s);
         QVERIFY2(later.code == 3, later.out);
+        QVERIFY2(later.out.contains("\"status\":\"firing\""), later.out);
     }
 
     void followsASecureClusterThroughAnOutage() {

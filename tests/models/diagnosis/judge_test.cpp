@@ -211,6 +211,31 @@ private slots:
         QCOMPARE(cluster.records(), u"silent a ended");
     }
 
+    void aSavedStallGoesOnIfTheSavedOffsetsAreOlder() {
+        JudgedCluster cluster;
+        auto& reader = cluster.readers[m_name];
+        cluster.run(300);
+        cluster.sleep(100);
+        reader.speed = 0;
+        const qint64 startMs = cluster.nowMs;
+        cluster.sleep(200);
+        cluster.session.problems()->report(
+            {.kind = Problem::Kind::Stalled, .subject = m_name, .startMs = startMs, .partitions = {{m_name, 0}}},
+            cluster.nowMs);
+        cluster.run(200);
+        QCOMPARE(cluster.records(), u"stalled a");
+        QCOMPARE(cluster.openProblem().startMs, startMs);
+    }
+
+    void eightMinutesOfTrafficAreEnoughToBeMissed() {
+        JudgedCluster cluster;
+        auto& topic = cluster.readers[m_name] = {.written = 3};
+        cluster.run(480);
+        topic.written = 0;
+        cluster.run(340);
+        QCOMPARE(cluster.records(), u"silent a");
+    }
+
     void aGroupThatKeepsLosingMessagesNeverRecovers() {
         JudgedCluster cluster;
         auto& reader = cluster.readers[m_name] = {.written = 20, .speed = 5};
