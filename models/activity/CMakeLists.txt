@@ -2,7 +2,7 @@ samsa_qt_library(models_activity
   OPERATIONS topic_activity_query.cpp group_timeline_query.cpp
   SOURCES
     # Topics.
-    period_options.cpp topic_activity.cpp topic_headline.cpp
+    misdated_times.cpp period_options.cpp topic_activity.cpp topic_headline.cpp
 
     earlier_traffic.cpp gap_filler.cpp gap_filler.h past_handover.cpp past_request.cpp past_request.h
 

@@ -8,6 +8,7 @@
 #include "models/diagnosis/text.h"
 #include "models/inventory/change_words.h"
 #include "models/inventory/group_changes.h"
+#include "models/problems/kind_details.h"
 
 #include <algorithm>
 
@@ -91,6 +92,9 @@ QString detailOf(const Problem& problem) {
                                  : Text::tr("Nothing was committed in %1 while messages waited."))
             .arg(names);
     case Problem::Kind::Stopped:
+        if (problem.cause == problems::details::kBeyondRetention)
+            return Text::tr("No member read %1 for longer than its retention, so messages may have expired unread.")
+                .arg(names);
         return (problem.isOpen() ? Text::tr("No member reads %1.") : Text::tr("No member read %1.")).arg(names);
     case Problem::Kind::Behind:
         return Text::tr("The lag grew in %1.").arg(names);

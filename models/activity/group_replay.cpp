@@ -3,6 +3,7 @@
 #include "models/diagnosis/diagnose.h"
 #include "models/diagnosis/inquirer.h"
 #include "models/diagnosis/judge.h"
+#include "models/problems/kind_details.h"
 #include "models/session/recorder.h"
 
 #include <algorithm>
@@ -252,6 +253,12 @@ private:
         });
     }
 
+    [[nodiscard]] bool mayHaveLost(const Problem& problem) const {
+        return std::ranges::any_of(problem.partitions, [&](const client::TopicPartition& partition) {
+            return pastOf(partition).mayHaveLostIn(problem.startMs, problem.endMs);
+        });
+    }
+
     [[nodiscard]] QList<Problem> problemsIn(qint64 fromMs, qint64 toMs) const {
         QList<Problem> problems = m_problems.ended(fromMs, toMs + 1);
         std::ranges::reverse(problems);
@@ -264,6 +271,8 @@ private:
                 problem.beganEarlier = problem.beganEarlier || beganInHole(problem);
             else if (problem.kind != Problem::Kind::Rebalancing && !problem.isOpen())
                 dateEnd(problem);
+            if (problem.kind == Problem::Kind::Stopped && mayHaveLost(problem))
+                problem.cause = problems::details::kBeyondRetention.toString();
         }
         // The first pauses of a job looked like problems until its rhythm had shown.
         problems.removeIf([this](const Problem& problem) {

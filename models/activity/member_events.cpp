@@ -1,6 +1,7 @@
 #include "models/activity/member_events.h"
 
 #include "models/activity/text.h"
+#include "models/timeline/departures.h"
 
 #include <algorithm>
 
@@ -122,15 +123,46 @@ QString namesText(const QList<const Member*>& members) {
     return ids.size() == 1 ? ids.first() : Text::tr("%1 and %2 more").arg(ids.value(0)).arg(ids.size() - 1);
 }
 
-void describeReplacement(const Burst& burst, GroupEvent& event) {
+/// Whether most of these members each came to read a backlog and caught up, as a job does. Only recent runs are known.
+bool areRunsOfJob(const Burst& burst, const QList<timeline::Run>& runs) {
+    constexpr qsizetype kRunsMin = 2;
+    const auto isDuring = [](const timeline::Run& run, qint64 fromMs, qint64 toMs) {
+        return run.caughtUp && run.fromMs <= toMs + kSameBurstMs && run.toMs >= fromMs - kSameBurstMs;
+    };
+    const auto isInBurst = [&](const timeline::Run& run) { return isDuring(run, burst.fromMs, burst.toMs); };
+    if (std::ranges::count_if(runs, isInBurst) < kRunsMin)
+        return false;
+    qsizetype known = 0, caughtUp = 0;
+    for (const Member* member : burst.left) {
+        const auto isOwn = [&](const timeline::Run& run) { return isDuring(run, member->joinedMs, member->leftMs); };
+        known += member->leftMs >= runs.first().fromMs ? 1 : 0;
+        caughtUp += std::ranges::any_of(runs, isOwn) ? 1 : 0;
+    }
+    return 3 * caughtUp > 2 * known;
+}
+
+void describeRestarts(const Burst& burst, const timeline::GroupState& group, GroupEvent& event) {
+    const int restarts = static_cast<int>(burst.restarts());
+    event.detail = group.departed.size() >= timeline::kDeparturesMax
+                       ? Text::tr("At least %Ln member(s) joined and left again.", nullptr, restarts)
+                       : Text::tr("%Ln member(s) joined and left again.", nullptr, restarts);
+    if (areRunsOfJob(burst, group.runs)) {
+        event.label = Text::tr("Periodic runs");
+        event.title = Text::tr("The group ran from time to time");
+        event.clause = Text::tr("it began to run from time to time");
+    } else {
+        event.label = Text::tr("Members restarting");
+        event.title = Text::tr("Members kept restarting");
+        event.clause = Text::tr("its members began to restart");
+    }
+}
+
+void describeReplacement(const Burst& burst, const timeline::GroupState& group, GroupEvent& event) {
     const qsizetype restarts = burst.restarts();
     const int left = static_cast<int>(burst.left.size() - restarts);
     const int joined = static_cast<int>(burst.joined.size() - restarts);
     if (restarts > std::max(1, left)) {
-        event.label = Text::tr("Members restarting");
-        event.title = Text::tr("Members kept restarting");
-        event.detail = Text::tr("%Ln member(s) joined and left again.", nullptr, static_cast<int>(restarts));
-        event.clause = Text::tr("its members began to restart");
+        describeRestarts(burst, group, event);
         return;
     }
     if (left == 0 && joined == 0) {
@@ -163,7 +195,7 @@ void describeReplacement(const Burst& burst, GroupEvent& event) {
     }
 }
 
-GroupEvent eventOfBurst(const Burst& burst) {
+GroupEvent eventOfBurst(const Burst& burst, const timeline::GroupState& group) {
     GroupEvent event{.kind = GroupEvent::Kind::MembersChanged, .timeMs = burst.fromMs, .untilMs = burst.toMs};
     const int joined = static_cast<int>(burst.joined.size()), left = static_cast<int>(burst.left.size());
     if (burst.hadUnknownMembers) {
@@ -172,7 +204,7 @@ GroupEvent eventOfBurst(const Burst& burst) {
         event.detail = Text::tr("The earlier members are not known.");
         event.clause = Text::tr("its members changed");
     } else if (burst.isReplacement()) {
-        describeReplacement(burst, event);
+        describeReplacement(burst, group, event);
     } else if (joined > 0) {
         event.label = event.title = Text::tr("%Ln member(s) joined", nullptr, joined);
         event.detail = Text::tr("%1 joined.").arg(namesText(burst.joined));
@@ -193,7 +225,7 @@ GroupEvent eventOfBurst(const Burst& burst) {
 QList<GroupEvent> memberEventsOf(const timeline::GroupState& group) {
     QList<GroupEvent> events;
     for (const Burst& burst : mergedBursts(burstsOf(group)))
-        events.append(eventOfBurst(burst));
+        events.append(eventOfBurst(burst, group));
     return events;
 }
 

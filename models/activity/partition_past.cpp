@@ -1,7 +1,10 @@
 #include "models/activity/partition_past.h"
 
+#include "models/past/member_changes.h"
+
 #include <QVarLengthArray>
 #include <algorithm>
+#include <numeric>
 
 namespace models::activity {
 
@@ -30,22 +33,6 @@ Trail provenEndsOf(const past::TopicLog& log, int partition, const Trail& known,
         if (lookup.timestampMs >= 0)
             points.append({lookup.timestampMs + 1, lookup.offset + 1});
     points.removeIf([&](const Trail::Point& point) { return isUndatedEnd(undated, point.offset); });
-    return risingTrail(points);
-}
-
-/// A standstill may have begun before the oldest end that is known, because retention has deleted its first messages.
-/// It then counts from its last commit, and not from that end.
-Trail leastEndsOf(const past::TopicLog& log, int partition, const Trail& proven, const QList<past::Commit>& commits) {
-    constexpr qint64 kStandstillMs = 60'000, kMarkersMax = 2;
-    QList<Trail::Point> points = proven.points;
-    for (qsizetype i = 0; i < commits.size(); ++i) {
-        const past::Commit& commit = commits[i];
-        const qint64 untilMs = i + 1 < commits.size() ? commits[i + 1].timeMs : log.facts.readMs;
-        const auto next = std::ranges::upper_bound(proven.points, commit.timeMs, {}, &Trail::Point::timeMs);
-        if (commit.offset >= 0 && next != proven.points.end() && untilMs - next->timeMs >= kStandstillMs &&
-            next->offset > commit.offset + kMarkersMax + 1 && !past::endAt(log, partition, commit.timeMs))
-            points.append({commit.timeMs, commit.offset + kMarkersMax + 1});
-    }
     return risingTrail(points);
 }
 
@@ -99,6 +86,39 @@ bool isFarTooLarge(qint64 step, qint64 usual) {
     return step > kTimesLarger * usual + kChanceOffsets;
 }
 
+/// Whether a group that had been reading steadily was without members after this commit, and then passed a backlog.
+bool wasAwayFromBacklog(const past::GroupSpan& span, const QList<past::Commit>& commits, qsizetype index) {
+    constexpr qsizetype kSteadyCommits = 3;
+    if (index < kSteadyCommits || !isFarTooLarge(stepOf(commits, index + 1), usualStepAround(commits, index + 1)))
+        return false;
+    const qint64 steadyFromMs = commits[index - kSteadyCommits].timeMs, lastMs = commits[index].timeMs;
+    return lastMs - steadyFromMs <= kSteadyCommits * kCommitPauseMinMs &&
+           !past::membersAt(span.members, steadyFromMs).isEmpty() &&
+           past::membersAt(span.members, std::midpoint(lastMs, commits[index + 1].timeMs)).isEmpty();
+}
+
+/// A standstill may have begun before the oldest end that is known, because retention has deleted its first messages,
+/// or all of them. It then counts from its last commit, and not from that end.
+Trail leastEndsOf(const PartitionEvidence& evidence, const Trail& proven, const QList<past::Commit>& commits) {
+    constexpr qint64 kStandstillMs = 60'000, kMarkersMax = 2;
+    const past::TopicLog& log = evidence.log;
+    const qint64 begin = log.facts.partitions.value(evidence.partition).begin;
+    QList<Trail::Point> points = proven.points;
+    for (qsizetype i = 0; i < commits.size(); ++i) {
+        const past::Commit& commit = commits[i];
+        const qint64 untilMs = i + 1 < commits.size() ? commits[i + 1].timeMs : log.facts.readMs;
+        if (commit.offset < 0 || untilMs - commit.timeMs < kStandstillMs ||
+            past::endAt(log, evidence.partition, commit.timeMs))
+            continue;
+        const auto next = std::ranges::upper_bound(proven.points, commit.timeMs, {}, &Trail::Point::timeMs);
+        const bool isProven = next != proven.points.end() && untilMs - next->timeMs >= kStandstillMs &&
+                              next->offset > commit.offset + kMarkersMax + 1;
+        if (isProven || (commit.offset < begin && wasAwayFromBacklog(evidence.span, commits, i)))
+            points.append({commit.timeMs, commit.offset + kMarkersMax + 1});
+    }
+    return risingTrail(points);
+}
+
 /// Kafka does not record when it deleted a message, so only the size of a step shows a jump.
 QList<std::pair<qint64, qint64>> doubtfulStepsOf(const past::TopicLog& log, int partition,
                                                  const QList<past::Commit>& commits) {
@@ -127,7 +147,7 @@ PartitionPast::PartitionPast(const PartitionEvidence& evidence, qint64 stepMs, b
     , m_undated(undatedOffsets(evidence))
     , m_ends(past::knownEnds(*m_log, m_partition))
     , m_provenEnds(provenEndsOf(*m_log, m_partition, m_ends, m_undated))
-    , m_leastEnds(leastEndsOf(*m_log, m_partition, m_provenEnds, m_commits))
+    , m_leastEnds(leastEndsOf(evidence, m_provenEnds, m_commits))
     , m_known(knownTimesOf(m_ends, m_undated, stepMs))
     , m_doubtfulSteps(doubtfulStepsOf(*m_log, m_partition, m_commits)) {}
 
@@ -211,6 +231,13 @@ QList<timeline::Jump> PartitionPast::losses() const {
                            found.isEmpty() ? begin : commit.offset - usual});
     }
     return found;
+}
+
+bool PartitionPast::mayHaveLostIn(qint64 fromMs, qint64 toMs) const {
+    const qint64 retentionMs = m_log->facts.retentionMs;
+    return retentionMs > 0 && std::ranges::any_of(m_doubtfulSteps, [=](const auto& step) {
+               return std::min(step.second, toMs) - std::max(step.first, fromMs) > retentionMs;
+           });
 }
 
 qint64 PartitionPast::resumedMs(qint64 fromMs, qint64 toMs) const {

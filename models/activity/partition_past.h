@@ -37,6 +37,8 @@ public:
     [[nodiscard]] const QList<std::pair<qint64, qint64>>& doubtfulSteps() const { return m_doubtfulSteps; }
     /// The steps among those that were jumps, oldest first. Their lengths leave out a usual step of reading.
     [[nodiscard]] QList<timeline::Jump> losses() const;
+    /// Whether a pause in that time outlasted the topic's retention, and ended with such a step.
+    [[nodiscard]] bool mayHaveLostIn(qint64 fromMs, qint64 toMs) const;
     /// When the last pause ended in which messages waited, if that was within (fromMs, toMs]. Otherwise it is 0.
     [[nodiscard]] qint64 resumedMs(qint64 fromMs, qint64 toMs) const;
 

@@ -1,5 +1,6 @@
 #include "models/activity/past_jobs.h"
 
+#include "models/activity/misdated_times.h"
 #include "models/problems/problem_log.h"
 #include "models/timeline/last_break.h"
 
@@ -120,14 +121,17 @@ Result<QList<Filling>> readTopicGaps(PastJob& job, const QStringList& topics) {
     }
     QList<Filling> fillings;
     for (const past::TopicLog& log : std::as_const(logs))
-        for (const past::Period& gap : gaps.value(log.topic))
-            fillings.append(
-                {topicKey(log.topic), gap.fromMs, gap.toMs, past::writtenIn(logs, past::partitionsOf(log), gap)});
+        for (const past::Period& gap : gaps.value(log.topic)) {
+            const series::SeriesKey key = topicKey(log.topic);
+            const series::Reconstruction written = past::writtenIn(logs, past::partitionsOf(log), gap);
+            fillings.append({key, gap.fromMs, gap.toMs, withoutMisdated(written, watched.value(key), &log)});
+        }
     return fillings;
 }
 
 Result<QList<Filling>> readTrafficGaps(PastJob& job, const QStringList& topics) {
-    const auto gaps = gapsIn(watchedPieces(job, {clusterKey()}).value(clusterKey()), job.period, job.watchedSinceMs);
+    const Pieces watched = watchedPieces(job, {clusterKey()}).value(clusterKey());
+    const auto gaps = gapsIn(watched, job.period, job.watchedSinceMs);
     if (gaps.isEmpty())
         return {};
     QList<qint64> timesMs;
@@ -141,7 +145,8 @@ Result<QList<Filling>> readTrafficGaps(PastJob& job, const QStringList& topics) 
     }
     QList<Filling> fillings;
     for (const past::Period& gap : gaps)
-        fillings.append({clusterKey(), gap.fromMs, gap.toMs, past::writtenIn(logs, partitions, gap)});
+        fillings.append(
+            {clusterKey(), gap.fromMs, gap.toMs, withoutMisdated(past::writtenIn(logs, partitions, gap), watched)});
     return fillings;
 }
 
@@ -161,7 +166,8 @@ Result<void> readGroupGaps(PastJob& job, const GroupGaps& gaps) {
             .onsetWithinMs = period.toMs == job.watchedSinceMs ? gaps.onsetWithinMs : kRhythmShowsMs,
             .takePart = [&gaps](const GroupPast& part) { gaps.take(part, false); },
             .watched = job.watched};
-        const GroupPast past = TRY(job.reconstructor->readGroup(question, job.budget));
+        GroupPast past = TRY(job.reconstructor->readGroup(question, job.budget));
+        past.series[key] = withoutMisdated(past.series.value(key), watched);
         job.mayKnowMoreLater = job.mayKnowMoreLater || past.mayKnowMoreLater;
         gaps.take(withoutWatchedProblems(past, watched, job.watchedSinceMs), true);
     }

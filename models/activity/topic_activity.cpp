@@ -1,5 +1,6 @@
 #include "models/activity/topic_activity.h"
 
+#include "models/activity/misdated_times.h"
 #include "models/activity/text.h"
 #include "models/activity/topic_headline.h"
 
@@ -61,7 +62,7 @@ ActivityStep activityStepOf(qint64 fromMs, qint64 toMs, const past::StepCount& c
     if (step.messages == 0 && count.messages > 0 && agrees)
         step.messages = count.messages;
     if (step.isExact)
-        step.reason = Text::tr("some messages arrived at other times than their timestamps say");
+        step.reason = whyMisdated();
     else if (count.messages < 0)
         step.reason = Text::tr("Samsa could only count some messages as it saw them arrive");
     step.isExact = isCertainlyEmpty;
@@ -76,6 +77,15 @@ void removeWatchedMessages(ActivityStep& before, const past::StepCount& count, c
     if (before.knowledge == Knowledge::Reconstructed && !before.isExact && count.messages > 0 &&
         count.reason == before.reason && missing > watched.error)
         before.messages = std::max<qint64>(1, before.messages - std::llround(missing));
+}
+
+/// A break in which next to nothing arrived is as good as watched.
+series::Pieces withQuietBreaks(series::Pieces watched, const series::Pieces& misdated) {
+    for (series::Piece& piece : watched)
+        for (const series::Piece& time : series::overlapping(misdated, piece.startMs, piece.endMs))
+            if (time.source == series::Source::Approximate)
+                piece.source = series::Source::Watched;
+    return watched;
 }
 
 /// The messages of the partitions that are known in a step.
@@ -140,13 +150,17 @@ TopicActivity activityOf(const past::TopicLog& log, const past::Period& period, 
     // Without partitions, the first one says why there are none.
     const auto partitions =
         log.partitions.isEmpty() ? QList<client::TopicPartition>{{log.topic, 0}} : partitionsOf(log);
-    const auto counts = past::countsIn(logs, partitions, period);
+    auto counts = past::countsIn(logs, partitions, period);
+    const auto misdated = misdatedTimes(past::writtenIn(logs, partitions, period).pieces, watched, &log);
+    const series::Pieces seen = withQuietBreaks(watched, misdated);
     const auto weekBefore = past::countsIn(logs, partitions, period.shifted(-kWeekMs));
     const auto boundaries = period.boundaries();
     for (qsizetype i = 0; i < counts.size(); ++i) {
         const qint64 fromMs = boundaries[i], toMs = boundaries[i + 1];
         const bool isOpen = !watched.isEmpty() && toMs > watched.last().endMs;
-        const auto watchedCount = watchedCountOf(watched, fromMs, toMs, isOpen);
+        const auto watchedCount = watchedCountOf(seen, fromMs, toMs, isOpen);
+        if (!watchedCount && counts[i].messages >= 0 && !series::overlapping(misdated, fromMs, toMs).empty())
+            counts[i] = {-1, whyMisdated()};
         if (watchedCount && i > 0)
             removeWatchedMessages(activity.steps.last(), counts[i], *watchedCount);
         activity.steps.append(activityStepOf(fromMs, toMs, counts[i], watchedCount, isOpen));

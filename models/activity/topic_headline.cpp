@@ -168,8 +168,8 @@ private:
             const bool withYear = day.year() != zone::at(m_activity.readMs).date().year() &&
                                   m_activity.readMs - lastMs > 180 * series::kDayMs;
             headline += u' ';
-            headline += isToday(lastMs) ? Text::tr("The last message arrived at %1.").arg(timeText(lastMs))
-                                        : Text::tr("The last message arrived on %1.").arg(format::day(day, withYear));
+            headline += Text::tr("The last message is dated %1.")
+                            .arg(isToday(lastMs) ? timeText(lastMs) : format::day(day, withYear));
         }
         say(headline, weekSentence());
     }

@@ -125,6 +125,12 @@ QString ofDisk(const Problem& problem) {
              format::bytes(detailOf(problem, u"freeBytes"_s).toLongLong()), detailOf(problem, u"directory"_s));
 }
 
+QString ofStopped(const Problem& problem) {
+    if (problem.cause != kBeyondRetention)
+        return {};
+    return ProblemText::tr("Group %1 was not reading, and messages may have expired unread.").arg(problem.subject);
+}
+
 QString ofExpired(const Problem& problem) {
     return ProblemText::tr("Samsa saw %Ln message(s) expire before group %1 read them.", nullptr, amountPlural(problem))
         .arg(problem.subject);

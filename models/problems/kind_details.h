@@ -6,6 +6,9 @@
 
 namespace models::problems::details {
 
+/// The cause of a stop that Samsa did not watch, and that lasted longer than its topic keeps messages.
+inline constexpr QStringView kBeyondRetention = u"beyond-retention";
+
 /// The count as the number that chooses a plural form.
 int pluralOf(qint64 count);
 
@@ -18,6 +21,7 @@ QString ofOffline(const Problem& problem);      ///< "topics", like the next two
 QString ofUnderMinIsr(const Problem& problem);
 QString ofUnderReplicated(const Problem& problem);
 QString ofDisk(const Problem& problem); ///< "directory" and "freeBytes"
+QString ofStopped(const Problem& problem);
 QString ofExpired(const Problem& problem);
 QString ofLag(const Problem& problem);         ///< "isInTime" if a limit in seconds is exceeded
 QString ofConnector(const Problem& problem);   ///< "running" and "tasks", if only some tasks have failed

@@ -287,6 +287,7 @@ constexpr std::array kKindTable{
              .past = {QT_TRANSLATE_NOOP("Problem", "Group %1 was not reading.")},
              .several = {QT_TRANSLATE_NOOP("Problem", "%1 groups have stopped reading, and %2 is furthest behind.")},
              .badge = {QT_TRANSLATE_NOOP("Problem", "%1 stopped")},
+             .detailed = details::ofStopped,
              .button = kSeeWhy,
              .page = "groups",
              .events = {QT_TRANSLATE_NOOP("ProblemEvents", "group stopped"),

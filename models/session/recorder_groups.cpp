@@ -1,6 +1,7 @@
 // The part of Recorder that notes groups: their members, commits, jumps and runs, and the series of each.
 #include "models/session/commit_step.h"
 #include "models/session/recorder.h"
+#include "models/timeline/departures.h"
 #include "models/timeline/past_join.h"
 
 #include <QMap>
@@ -31,7 +32,7 @@ struct Recorder::Visit : Presence {
 
 namespace {
 
-constexpr qsizetype kDeparturesMax = 100, kJumpsMax = 500, kRunsMax = 48, kMemberlessMax = 5;
+constexpr qsizetype kRebalancesMax = 100, kJumpsMax = 500, kRunsMax = 48, kMemberlessMax = 5;
 
 template <class T>
 void appendBounded(QList<T>& list, const T& item, qsizetype sizeMax) {
@@ -60,8 +61,9 @@ void noteMembers(GroupRecord& record, const Group& group) {
         }
         for (auto& member : before) {
             member.leftMs = nowMs;
-            appendBounded(record.departed, member, kDeparturesMax);
+            record.departed.append(member);
         }
+        timeline::limitDepartures(record.departed);
         if (!record.rebalancesMs.isEmpty() && record.rebalancesMs.last() == record.rebalancingSinceMs)
             record.rebalancesMs.removeLast();
         record.membersChangedMs = nowMs;
@@ -71,7 +73,7 @@ void noteMembers(GroupRecord& record, const Group& group) {
     } else if (record.rebalancingSinceMs == 0) {
         record.rebalancingSinceMs = nowMs;
         if (record.membersChangedMs != nowMs)
-            appendBounded(record.rebalancesMs, nowMs, kDeparturesMax);
+            appendBounded(record.rebalancesMs, nowMs, kRebalancesMax);
     }
 }
 

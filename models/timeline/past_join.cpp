@@ -1,5 +1,7 @@
 #include "models/timeline/past_join.h"
 
+#include "models/timeline/departures.h"
+
 #include <algorithm>
 
 namespace models::timeline {
@@ -162,7 +164,6 @@ void joinProgress(Progress& watched, const Progress& past, const QList<Jump>& ju
 /// Polls miss a member that stays for less than a round, and the coordinator does not record one whose rebalance fails.
 /// So both lists count.
 void addMissedMembers(GroupRecord& watched, const GroupRecord& past) {
-    constexpr qsizetype kDeparturesMax = 100;
     constexpr qint64 kNoticedWithinMs = 10'000;
     QList<Member> departed = past.departed;
     departed.removeIf([&](const Member& each) { return memberIn(watched.members, each.id) != nullptr; });
@@ -178,7 +179,7 @@ void addMissedMembers(GroupRecord& watched, const GroupRecord& past) {
         [&](const Member& each) { return each.leftMs > past.resumedMs && memberIn(departed, each.id) != nullptr; });
     watched.departed += departed;
     std::ranges::stable_sort(watched.departed, {}, &Member::leftMs);
-    watched.departed = watched.departed.last(std::min(watched.departed.size(), kDeparturesMax));
+    limitDepartures(watched.departed);
 }
 
 /// Whether the past has the commit that made this jump. Its trail begins again after each jump of its own.

@@ -108,12 +108,25 @@ struct Watcher::Private {
         judgeBackups(round);
     }
 
+    /// Whether a group's problem has ended during the last break, and the past is about to tell when.
+    [[nodiscard]] bool awaitsEndFromPast(qint64 nowMs) const {
+        constexpr qint64 kWaitMaxMs = 20'000;
+        const qint64 resumedMs = session->timeline()->resumedMs;
+        const bool canRead =
+            session->state() == SessionState::Connected && (sources.past || session->handle() != nullptr);
+        if (!canRead || std::abs(nowMs - resumedMs) > kWaitMaxMs || gaps.hasLooked())
+            return false;
+        return std::ranges::any_of(session->problems()->ended(resumedMs - 1, nowMs), [](const problems::Problem& each) {
+            return each.isOfProgress() && each.endedEarlier;
+        });
+    }
+
     void runRound(Watcher* owner, qint64 nowMs, bool hasObserved) {
         constexpr int kRoundEveryMs = 1000;
         if (isJudging)
             return;
         runJudges(nowMs, hasObserved);
-        if (alerts)
+        if (alerts && !awaitsEndFromPast(nowMs))
             alerts->evaluate(nowMs);
         if (!sources.clock && session->state() != SessionState::Idle)
             timer.start(kRoundEveryMs);

@@ -2,6 +2,7 @@
 #include "models/activity/earlier_traffic.h"
 #include "models/activity/gap_filler.h"
 #include "models/activity/past_jobs.h"
+#include "models/alerts/monitor.h"
 #include "models/diagnosis/judge.h"
 #include "models/series/history.h"
 #include "tests/models/activity/scripted_group.h"
@@ -63,6 +64,37 @@ private slots:
         const problems::Problem stall = cluster.session.problems()->ended(0, cluster.nowMs).first();
         QCOMPARE_LE(std::abs(stall.endMs - stall.startMs - 215'000), 25'000);
         QCOMPARE(filler.knownSinceMs(), at(0));
+    }
+
+    void theAlertOfAStopThatEndedInABreakHasItsTrueEnd() {
+        m_group->run(at(0), at(60));
+        m_group->leave(at(60) + 100, 1);
+        m_group->run(at(60), at(70), false);
+        m_group->join(at(70), 2);
+        m_group->run(at(70), at(76));
+        m_group->offsets->nowMs = at(76);
+        JudgedCluster cluster;
+        auto& reader = cluster.readers[m_group->name] = {.written = 1, .member = 0, .end = 3600, .committed = 3600};
+        alerts::Monitor monitor(&cluster.session, nullptr);
+        QTRY_VERIFY_WITH_TIMEOUT(monitor.isLoaded(), 60'000);
+        monitor.set(alerts::defaultRule(problems::Problem::Kind::Stopped, u"*"_s));
+        delete watch::Watcher::of(&cluster.session);
+        watch::Sources sources;
+        sources.alerts = &monitor;
+        sources.clock = [&cluster] { return cluster.nowMs; };
+        sources.checks = [&cluster] { return cluster.checks; };
+        sources.past = [this] { return reconstructor(); };
+        watch::Watcher watcher(&cluster.session, sources);
+        cluster.run(300);
+        cluster.sleep(300);
+        reader.member = 2;
+        cluster.sleep(300);
+        cluster.run(5);
+        QTRY_VERIFY_WITH_TIMEOUT(watcher.hasReadPast(), 60'000);
+        cluster.run(5);
+        const alerts::Event event = monitor.history().events().value(0);
+        QVERIFY(event.status == alerts::Status::Resolved && event.problem);
+        QCOMPARE(event.problem->endMs, at(70) + 5000);
     }
 
     void aGapIsReadOnlyOnce() {

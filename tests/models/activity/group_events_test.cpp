@@ -1,5 +1,6 @@
 // How changes of members and offsets are told.
 #include "models/activity/group_events.h"
+#include "models/timeline/departures.h"
 #include "tests/support/test_registry.h"
 
 #include <QTest>
@@ -74,6 +75,19 @@ private slots:
         for (int start = 300; start < 3000; start += 300)
             addMember(group, u"v42-%1"_s.arg(start), start, start + 4);
         QCOMPARE(titlesOf(group), QStringList({u"Its only member was replaced"_s, u"Members kept restarting"_s}));
+    }
+
+    void aLongCrashLoopKeepsItsStart() {
+        GroupState group;
+        addMember(group, u"v41"_s, 0, 100);
+        for (int start = 101; start < 3000; start += 2) {
+            addMember(group, u"v41-%1"_s.arg(start), start, start + 1);
+            models::timeline::limitDepartures(group.departed);
+        }
+        const auto events = models::activity::changesOf(group);
+        QCOMPARE(events.last().title, u"Members kept restarting"_s);
+        QCOMPARE(events.last().timeMs, kStartMs + 100'000);
+        QVERIFY(events.last().detail.startsWith(u"At least"));
     }
 
     void membersThatAreNotKnownAreNotSaidToBeReplaced() {

@@ -119,6 +119,32 @@ private slots:
         QVERIFY2(found <= lost && found >= lost * 9 / 10, qPrintable(u"%1 of %2"_s.arg(found).arg(lost)));
     }
 
+    void aStopIsFoundAfterRetentionHasDeletedAllItsMessages() {
+        m_group->offsets->topics[m_group->name].retentionMs = series::kMinuteMs;
+        m_group->run(at(0), at(10));
+        m_group->leave(at(10) + 100, 1);
+        m_group->run(at(10), at(12.5), false);
+        m_group->join(at(12.5), 2);
+        m_group->run(at(12.5), at(14.5));
+        m_group->log().begin = m_group->log().timestamps.size() - 60;
+        const auto found = pastUntil(at(14.5)).problems;
+        QCOMPARE(found.size(), 1);
+        QCOMPARE_LE(std::abs(found.first().startMs - at(10)), 10'000);
+        QCOMPARE(found.first().endMs, at(12.5) + 5000);
+        QCOMPARE(sentenceOf(found.first()), u"Group orders was not reading, and messages may have expired unread."_s);
+    }
+
+    void aJobIsNotSaidToKeepRestarting() {
+        m_group->leave(at(0) + 1000, 1);
+        for (int run = 0; run < 8; ++run) {
+            m_group->run(at(3 * run), at(3 * run + 2.5), false);
+            m_group->join(at(3 * run + 2.5), 2 + run);
+            m_group->run(at(3 * run + 2.5), at(3 * run + 3));
+            m_group->leave(at(3 * run + 3) + 100, 2 + run);
+        }
+        QCOMPARE(pastUntil(at(24.5)).changes.last().title, u"The group ran from time to time"_s);
+    }
+
     void aLargeStepOverMessagesThatWereDeletedLaterIsNoLoss() {
         m_group->run(at(0), at(5));
         m_group->run(at(5), at(8), false);

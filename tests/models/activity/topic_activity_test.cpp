@@ -1,4 +1,5 @@
 // What a topic's steps and headline say, and the period that a command's options choose.
+#include "models/activity/misdated_times.h"
 #include "models/activity/period_options.h"
 #include "models/activity/reconstructor.h"
 #include "models/base/time_zone.h"
@@ -91,7 +92,7 @@ private slots:
     void itComparesWithTheWeekBefore() {
         TopicReading reading(6);
         reading.write(-kWeekSteps, 6 - kWeekSteps, 100);
-        QCOMPARE(textOf(reading), u"No messages in this period. The last message arrived on 27 Sep. | "
+        QCOMPARE(textOf(reading), u"No messages in this period. The last message is dated 27 Sep. | "
                                   "The same period a week earlier had 600."_s);
         reading.write(0, 6);
         QCOMPARE(textOf(reading), u"60 messages in this period. That is far fewer than a week earlier. | "
@@ -132,6 +133,37 @@ private slots:
         for (const auto made = activityOf(reading, watched); const auto& step : made.steps)
             words.append(u"%1 %2%3"_s.arg(nameOf(step.knowledge), step.isExact ? u""_s : u"~"_s).arg(step.messages));
         QCOMPARE(words.join(u", "), u"watched ~600, watched 600, watched ~650, reconstructed 600, reconstructed 600"_s);
+    }
+
+    void oldTimestampsGiveNoZeroWhereMessagesWereSeenToArrive() {
+        TopicReading reading(4);
+        reading.write(-400, -396, 600);
+        const series::Pieces watched{{TopicReading::at(3) + 60'000, TopicReading::at(3) + 120'000, 60}};
+        const auto made = activityOf(reading, watched);
+        QCOMPARE(made.sum(0, 4).messages, -1);
+        QCOMPARE(made.headline, u"The messages of this period cannot be counted."_s);
+        const past::TopicLog log = reading.log();
+        const auto drawn =
+            activity::withoutMisdated(past::writtenIn(reading.logs, partitionsOf(log), reading.period), watched, &log);
+        QCOMPARE(series::overlapping(drawn.pieces, 0, watched.first().startMs).size(), 0U);
+        QVERIFY(drawn.doubts.first().isUnknown);
+    }
+
+    void messagesThatABrokerTookLateCountOnce() {
+        TopicReading reading(5);
+        reading.write(0, 5, 600);
+        const qint64 frozenMs = TopicReading::at(1), thawedMs = TopicReading::at(3) + 60'000;
+        const series::Pieces watched{{TopicReading::at(0), frozenMs, 600},
+                                     {frozenMs, thawedMs, 0, series::Source::Unwatched},
+                                     {thawedMs, thawedMs + 1000, 1261},
+                                     {thawedMs + 1000, TopicReading::at(4), 539},
+                                     {TopicReading::at(4), TopicReading::at(5), 600}};
+        const auto made = activityOf(reading, watched);
+        QCOMPARE(made.steps[2].messages, 0);
+        QVERIFY2(!made.headline.contains(u"steadily"), qPrintable(made.headline));
+        const auto drawn = activity::withoutMisdated(
+            past::writtenIn(reading.logs, partitionsOf(reading.log()), reading.period), watched);
+        QCOMPARE(qRound(series::totalOf(drawn.pieces, frozenMs, thawedMs).amount), 0);
     }
 
     void theCommandCallsItsPointsExactOnlyIfAllAre() {

@@ -32,6 +32,7 @@ public:
         bool isTransactional = false;
         bool mayDescribe = true;
         bool mayRead = true;
+        qint64 retentionMs = 0;
     };
 
     explicit ModelOffsets(qint64 startMs = 0)
@@ -159,6 +160,7 @@ private:
             return models::fail(topic == topics.cend() ? models::ErrorCode::NotFound : models::ErrorCode::NotAuthorized,
                                 name, {});
         models::past::TopicFacts facts{.id = topic->id, .readMs = nowMs, .isCompacted = topic->isCompacted};
+        facts.retentionMs = topic->retentionMs;
         for (const auto& log : topic->partitions) {
             const models::past::PartitionFacts extent{log.begin, log.timestamps.size(), log.localBegin,
                                                       log.timestamps.value(log.localBegin, -1)};
