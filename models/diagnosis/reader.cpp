@@ -119,6 +119,21 @@ bool hasTimeToSpare(const History& history, const Reader& reader, const Trough& 
            std::ranges::any_of(moving, [&](const auto* each) { return each->commits.stillSinceMs() == last.timeMs; });
 }
 
+/// A reader counts as caught up while it is less than a poll behind. With slow polls, its lag has been growing by then.
+qint64 growthStartMs(Troughs troughs, qint64 caughtUpMs) {
+    const auto last = std::ranges::find(troughs, caughtUpMs, &Trough::timeMs);
+    if (last == troughs.end())
+        return caughtUpMs;
+    const auto hasGrown = [](const Trough& before, const Trough& after) {
+        return after.beforeMs == before.timeMs && after.high > before.high &&
+               after.high > after.written * kInFlightMs / 1000;
+    };
+    auto first = last;
+    while (first != troughs.begin() && hasGrown(*std::prev(first), *first))
+        --first;
+    return first->timeMs;
+}
+
 /// Sets when the reader fell behind, which lies between the episode's first two troughs. If they are far apart, the
 /// later growth tells where.
 void dateEpisode(Reader& reader, Troughs episode) {
@@ -145,6 +160,7 @@ std::optional<Trend> longTrendOf(Reader& reader, Troughs growth) {
     const std::vector<Trough> all = troughsOf(reader, firstMs);
     if (all.empty())
         return std::nullopt;
+    reader.fellBehindMs = growthStartMs(all, reader.fellBehindMs);
     const Troughs episode = lastEpisodeOf(reader, all);
     if (episode.size() > 1 && !isBehind(reader, episode.front()))
         dateEpisode(reader, episode);

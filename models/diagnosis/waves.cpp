@@ -69,6 +69,8 @@ Troughs measuredSince(const Trough& first, const Wave& last) {
 
 bool hasWorkedOffAsMuch(const Reader& reader, Troughs all, Troughs episode) {
     const Troughs earlier = all.first(all.size() - episode.size() + 1);
+    const Trough& top = *std::ranges::max_element(episode, {}, &Trough::high);
+    const double readNow = readIn(reader, episode.front(), top);
     double highest = 0;
     qint64 longestMs = 0;
     int weight = 0;
@@ -83,6 +85,8 @@ bool hasWorkedOffAsMuch(const Reader& reader, Troughs all, Troughs episode) {
         const Trough& peak = *std::ranges::max_element(wave, {}, &Trough::high);
         const double inRise = readIn(reader, wave.front(), peak), inFall = readIn(reader, peak, wave.back());
         if (inRise < inFall / 4) // The reader had stopped.
+            continue;
+        if (&top != &episode.front() && readNow < inRise / kWaveMargin) // It has slowed down since.
             continue;
         // If it read faster while the lag fell, it may have been repaired, so only a repetition counts.
         weight += inFall <= 1.3 * inRise ? 2 : 1;
