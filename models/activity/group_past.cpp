@@ -162,7 +162,12 @@ public:
         endOpenProblem(fromMs);
         m_past.replayed.append({replayed.fromMs, toMs});
         m_past.changes += replayed.changes;
-        m_past.problems += replayed.problems;
+        for (const problems::Problem& problem : replayed.problems) {
+            const qint64 notBeforeMs = m_past.problems.isEmpty() ? fromMs : m_past.problems.last().endMs;
+            m_past.problems.append(problem);
+            if (problem.kind == problems::Problem::Kind::Behind && !problem.beganEarlier)
+                m_past.problems.last().startMs = growthStartMs(partitions, problem.startMs, notBeforeMs);
+        }
         m_past.record = replayed.record;
         for (const auto& [key, pieces] : replayed.read.asKeyValueRange())
             m_read[key] += pieces;
@@ -189,6 +194,25 @@ public:
     }
 
 private:
+    /// The replay sees a lag only once it is longer than a step, but the exact lags at the boundaries show it earlier.
+    [[nodiscard]] qint64 growthStartMs(const QList<PartitionPast>& partitions, qint64 startMs,
+                                       qint64 notBeforeMs) const {
+        constexpr qint64 kInFlightMs = 10'000;
+        const auto leftMessagesUnread = [&](qint64 timeMs) {
+            return std::ranges::any_of(partitions, [&](const PartitionPast& each) {
+                const auto behindMs = each.behindMsAt(timeMs, m_past.period.stepMs);
+                return behindMs && timeMs - *behindMs < each.commitAt(timeMs)->timeMs - kInFlightMs;
+            });
+        };
+        const auto rises = [this](qsizetype i) {
+            return i >= 0 && i + 1 < m_levels.size() && m_levels[i].lag >= 0 && m_levels[i].lag < m_levels[i + 1].lag;
+        };
+        for (qsizetype i = std::ranges::upper_bound(m_timesMs, startMs) - m_timesMs.begin() - 1;
+             rises(i - 1) && rises(i) && m_timesMs[i] >= notBeforeMs && leftMessagesUnread(m_timesMs[i]); --i)
+            startMs = m_timesMs[i];
+        return startMs;
+    }
+
     /// Nothing is known from the end of the last span until this time.
     void endOpenProblem(qint64 timeMs) {
         if (m_past.problems.isEmpty() || !m_past.problems.last().isOpen())
