@@ -367,7 +367,8 @@ const Plot kJumps[] = {
          staysTooSlowAndLosing(s, 2400);
          // What it read between its last commit and a deletion cannot be told from what it lost.
          const qint64 counted = s.last.first().figures[u"lost"].toInteger();
-         QVERIFY2(counted >= s.lost && counted <= s.lost * 11 / 10, qPrintable(s.last.headline()));
+         QCOMPARE_GE(counted, s.lost);
+         QCOMPARE_LE(counted, s.lost * 11 / 10);
      }},
     {"retention goes on overtaking it while Samsa sleeps", "expired too-slow",
      [](Scene& s) {

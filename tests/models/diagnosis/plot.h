@@ -4,6 +4,7 @@
 
 #include "tests/models/diagnosis/scene.h"
 
+#include <QScopeGuard>
 #include <QTest>
 #include <numeric>
 #include <span>
@@ -49,6 +50,10 @@ inline void playPlot(int firstVariant, int lastVariant) {
         variants.append(plot->hardVariant);
     for (const int variant : std::as_const(variants)) {
         Scene scene(static_cast<quint32>(variant));
+        const auto tellStory = qScopeGuard([&scene] {
+            if (QTest::currentTestFailed())
+                qInfo().noquote() << scene.story.join(u'\n');
+        });
         plot->play(scene);
         const QString seed = u"Seed %1. "_s.arg(variant);
         QVERIFY2(!QTest::currentTestFailed(), qPrintable(seed + scene.last.headline()));

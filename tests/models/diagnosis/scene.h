@@ -125,6 +125,7 @@ struct Scene {
     session::Group shown;
     Diagnosis last;
     QStringList verdicts;          ///< The first cause, each time that it changed.
+    QStringList story;             ///< Their wordings, which are printed when a test fails.
     QMap<QString, QString> alarms; ///< Every alarming cause that was ever named, with its first wording.
 
 private:
@@ -216,8 +217,10 @@ private:
         recorder.take();
         inquirer.apply(replies);
         last = diagnose(history());
-        if (verdicts.isEmpty() || verdicts.last() != nameOf(last.cause()))
+        if (verdicts.isEmpty() || verdicts.last() != nameOf(last.cause())) {
             verdicts.append(nameOf(last.cause()));
+            story.append(u"After %1 ms: %2 %3"_s.arg(nowMs - kStartMs).arg(last.headline(), last.first().evidence));
+        }
         for (const auto& finding : std::as_const(last.findings))
             if (isAlarming(finding.cause) && !alarms.contains(nameOf(finding.cause)))
                 alarms.insert(nameOf(finding.cause),
