@@ -112,7 +112,7 @@ Result<int> watchAlone(Workbench& workbench, const ClusterAddress& address, cons
 /// The key of a saved connection, or of a local cluster that runs.
 Result<QString> keyOfSaved(Workbench& workbench, ClusterAddress address) {
     address.onlyIdentity = true;
-    const QString key = TRY(openWatched(workbench, address))->info().key;
+    QString key = TRY(openWatched(workbench, address))->info().key;
     if (!workbench::localName(key).isEmpty())
         TRY(workbench.open({.name = key}));
     return key;

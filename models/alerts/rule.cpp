@@ -44,7 +44,7 @@ QString adviceOn(const problems::LimitSpec& limit) {
 /// "48,204 messages", "5 min" or "85%"
 QString amountText(qint64 amount, Unit unit) {
     const auto plural = static_cast<int>(std::min<qint64>(amount, 1'000'000'000));
-    const QString count = format::count(amount);
+    QString count = format::count(amount);
     switch (unit) {
     case Unit::Brokers:
         return Text::tr("%1 broker(s)", nullptr, plural).arg(count);
@@ -136,7 +136,7 @@ QString typedDuration(qint64 ms) {
 }
 
 QString titleOf(const Rule& rule) {
-    const QString title = rule.spec().title.text();
+    QString title = rule.spec().title.text();
     if (rule.pattern.isEmpty() || rule.pattern == u"*")
         return title;
     return Text::tr("%1 (%2)", "alert, group or topic").arg(title, rule.pattern);

@@ -65,7 +65,7 @@ Result<void> SharedWalk::fetch(int partition, qint64 offset, qint64 bytesMax,
     auto done = m_cluster->fetch(partition, offset, bytesMax, [&](std::string_view batches) {
         m_spent.bytes += std::ssize(batches);
         if (const auto ends = wire::batchEndsIn(batches); !ends.isEmpty())
-            m_fetched.append({offset, QByteArray(batches.data(), std::ssize(batches)), ends});
+            m_fetched.append({offset, QByteArrayView(batches).toByteArray(), ends});
         take(batches);
     });
     if (!done)

@@ -120,8 +120,8 @@ private slots:
         run(u"alert set expired --group billing"_s);
         watcher.start(QStringLiteral(SAMSA_TEST_PROGRAM), u"watch -c dev"_s.split(u' '));
         QByteArray out;
-        QTRY_VERIFY_WITH_TIMEOUT(lastOf(out += watcher.readAllStandardOutput(), u"expired")[u"status"] == u"firing"_s,
-                                 kWaitMs);
+        QTRY_VERIFY_WITH_TIMEOUT(
+            lastOf(out.append(watcher.readAllStandardOutput()), u"expired")[u"status"] == u"firing"_s, kWaitMs);
         consume(u"-e"_s);
         const auto later = samsa(u"watch -c dev --once --only expired"_s);
         QVERIFY2(later.code == 3, later.out);

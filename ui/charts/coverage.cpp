@@ -74,7 +74,7 @@ QString doubtOfLine(const LineCoverage& line, const Stretch& time, const QList<S
 }
 
 QString doubtOfAxis(const QList<LineCoverage>& lines, qint64 nowMs) {
-    const QString how = Text::tr("Samsa reconstructed the dotted part from message timestamps and commits.");
+    QString how = Text::tr("Samsa reconstructed the dotted part from message timestamps and commits.");
     const auto watched = stretchesOf(lines, &LineCoverage::watched);
     if (watched.size() != 1 || nowMs - watched.first().toMs > models::series::MetricsStore::kCurrentMs)
         return how;

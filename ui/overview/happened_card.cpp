@@ -32,7 +32,7 @@ enum HappenedColumn { KindColumn = 1, WhatColumn = 3, UndoColumn = 5, WhenColumn
 
 /// "13:12–13:18", or one time if both lie in the same minute.
 QString timesText(qint64 fromMs, qint64 toMs, qint64 nowMs) {
-    const QString start = timeText(fromMs, nowMs);
+    QString start = timeText(fromMs, nowMs);
     if (start == timeText(toMs, nowMs))
         return start;
     return QStringLiteral("%1\u2013%2").arg(start, timeText(toMs, fromMs));

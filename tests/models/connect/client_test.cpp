@@ -39,7 +39,7 @@ private slots:
         // The number of failed connectors that a fresh look finds, or -1 if it finds none and cannot check them all.
         const auto alerted = [&rig] {
             constexpr auto kKind = problems::Problem::Kind::ConnectorFailed;
-            const watch::CheckResults checked{.connectors = rig.list().value()};
+            watch::CheckResults checked{.connectors = rig.list().value()};
             session::ClusterSession session({u"c-1"_s, u"payments"_s, {}});
             const watch::Watcher watcher(&session, {.checks = [&checked] { return checked; }});
             const qsizetype failed = session.problems()->open(kKind).size();
