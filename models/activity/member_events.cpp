@@ -98,7 +98,12 @@ QList<Burst> mergedBursts(const QList<Burst>& bursts) {
             return std::ranges::any_of(burst.left, [&](const Member* each) { return each->joinedMs >= loop.fromMs; });
         };
         if (std::count_if(bursts.begin() + first, bursts.begin() + next, endsLifeInLoop) >= kLoopRestartsMin) {
-            merged.append(loop);
+            // The loop may have begun in the burst in which the last long-lived member left.
+            if (!merged.isEmpty() && merged.last().restarts() >= kLoopRestartsMin &&
+                loop.fromMs - merged.last().toMs <= kRestartApartMaxMs)
+                merged.last().add(loop);
+            else
+                merged.append(loop);
             first = next;
         } else if (!merged.isEmpty() && merged.last().isContinuedBy(bursts[first])) {
             merged.last().add(bursts[first++]);

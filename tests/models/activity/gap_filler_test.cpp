@@ -78,17 +78,19 @@ private slots:
         alerts::Monitor monitor(&cluster.session, nullptr);
         QTRY_VERIFY_WITH_TIMEOUT(monitor.isLoaded(), 60'000);
         monitor.set(alerts::defaultRule(problems::Problem::Kind::Stopped, u"*"_s));
+        connect(watch::Watcher::of(&cluster.session), &watch::Watcher::judged, &monitor, &alerts::Monitor::evaluate);
+        cluster.run(300);
         delete watch::Watcher::of(&cluster.session);
+        cluster.sleep(300);
+        reader.member = 2;
+        cluster.sleep(300);
+
         watch::Sources sources;
         sources.alerts = &monitor;
         sources.clock = [&cluster] { return cluster.nowMs; };
         sources.checks = [&cluster] { return cluster.checks; };
         sources.past = [this] { return reconstructor(); };
         watch::Watcher watcher(&cluster.session, sources);
-        cluster.run(300);
-        cluster.sleep(300);
-        reader.member = 2;
-        cluster.sleep(300);
         cluster.run(5);
         QTRY_VERIFY_WITH_TIMEOUT(watcher.hasReadPast(), 60'000);
         cluster.run(5);
