@@ -136,12 +136,13 @@ std::optional<WaveTrend> trendOfWaves(const Reader& reader, Troughs episode) {
 bool mayBeFirstWave(const Reader& reader, Troughs all, Troughs episode) {
     constexpr qint64 kKeptUpMinMs = 2 * 60'000, kWaveMaxMs = 5 * 60'000;
     constexpr double kBehindMaxSeconds = 120, kRiseMin = 1.1;
+    constexpr double kNearly = 0.9; // One late poll lowers a rate that is measured over half a minute.
     const qint64 startMs = reader.fellBehindMs, nowMs = episode.back().timeMs;
     if (startMs - all.front().timeMs < kKeptUpMinMs || nowMs - startMs >= kWaveMaxMs)
         return false;
     const double before = writeRate(reader.partitions, std::max(all.front().timeMs, startMs - kWaveMaxMs), startMs);
     const double read = readRate(reader.partitions, startMs, nowMs);
-    return writeRate(reader.partitions, startMs, nowMs) >= kRiseMin * before && read >= before &&
+    return writeRate(reader.partitions, startMs, nowMs) >= kRiseMin * before && read >= kNearly * before &&
            episode.back().low < kBehindMaxSeconds * read;
 }
 

@@ -92,7 +92,8 @@ const Plot kLoops[] = {
          SAID_ONLY(s, "stuck");
          QVERIFY(std::abs(s.last.first().sinceMs - blockedMs) < 12'000);
          QVERIFY(s.last.first().crashesAtMessage && s.last.first().next.command.contains(u"skip"));
-     }},
+     },
+     19},
     {"it crashes, and all its partitions stop", "stuck",
      [](Scene& s) {
          startBlocked(s, 3);
@@ -314,7 +315,8 @@ const Plot kWaves[] = {
          startUsual(s, {66});
          s.watch(300);
          watchWaves(s, 1500, 300);
-     }},
+     },
+     17},
     {"the traffic rises after a calm time, and stays", "surge",
      [](Scene& s) {
          startUsual(s, {66});
