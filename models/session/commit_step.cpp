@@ -75,8 +75,8 @@ qint64 firstUnreadOf(const timeline::Progress& before, const GroupPartition& see
 }
 
 /// The step passes the start of the log. The messages before that are gone, but they may have been read first.
-std::optional<Step> explainPassedStart(const timeline::Progress& before, const GroupPartition& seen, qint64 resumedMs,
-                                       qint64 nowMs) {
+std::optional<Step> explainPassedStart(const timeline::Progress& before, const GroupPartition& seen,
+                                       Committer committer, qint64 resumedMs, qint64 nowMs) {
     const qint64 from = before.commits.last();
     const RecentSteps steps = recentStepsOf(before.commits, resumedMs);
     const bool wasReading = isReadingSteadily(before.commits, steps, nowMs);
@@ -98,7 +98,7 @@ std::optional<Step> explainPassedStart(const timeline::Progress& before, const G
     const qint64 rest = seen.committed - seen.begin;
     if (wasReading)
         (rest <= plausible ? step.read : step.skipped) = rest;
-    else if (!before.memberId.isEmpty() && isNearLogStart(seen))
+    else if ((!before.memberId.isEmpty() || committer == Committer::Consumer) && isNearLogStart(seen))
         step.read = rest;
     return step;
 }
@@ -183,7 +183,7 @@ Step explainStep(const timeline::Progress& before, const GroupPartition& seen, C
     if (deleted > (before.deletedUnread > 0 ? 0 : kMarkersMax) && seen.committed >= seen.begin) {
         if (committer == Committer::Tool)
             return {.markers = markers, .expired = deleted, .skipped = seen.committed - seen.begin};
-        if (const auto step = explainPassedStart(before, seen, resumedMs, nowMs))
+        if (const auto step = explainPassedStart(before, seen, committer, resumedMs, nowMs))
             return *step;
     }
     switch (committer) {
