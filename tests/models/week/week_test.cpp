@@ -325,12 +325,13 @@ private:
             planted.lostLeast += isHidden || loss.key() > span.toMs || !m_watcher ? 0 : *loss;
             planted.lostMost += *loss;
         }
-        // The first loss cannot be seen if it was in a break, or if the consumer could have read as much since the last
-        // poll.
-        const qint64 firstMs = planted.span.fromMs;
-        if (keptReading && (overlaps(m_figures.disturbed, {firstMs - 1, firstMs + 1}) ||
-                            group.losses[firstMs] <= kSlowSpeed * kPollMaxMs / 1000))
-            planted.startsWithinMs += 5 * kMinuteMs;
+        // A loss cannot be seen if it was in a break, or if the consumer could have read as much since the last poll.
+        const auto isUnseen = [&](qint64 lossMs) {
+            return overlaps(m_figures.disturbed, {lossMs - 1, lossMs + 1}) ||
+                   group.losses[lossMs] <= kSlowSpeed * kPollMaxMs / 1000;
+        };
+        for (qint64 lossMs = span.fromMs; keptReading && lossMs < span.toMs && isUnseen(lossMs); lossMs += kCleanupMs)
+            planted.startsWithinMs += kCleanupMs;
         m_problems.planted.append(planted);
     }
 
