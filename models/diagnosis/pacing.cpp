@@ -85,8 +85,8 @@ QHash<QString, qint64> delaysOf(const Partitions& partitions) {
 /// The number that divides every commit, if the reader leaves no more than a part of that uncommitted.
 qint64 batchOf(const History& history, const Reader& reader) {
     constexpr qint64 kBatchMin = 10, kHandlingMs = 1000;
-    qint64 batch = 0, earlierBatch = 0;
-    int steps = 0, stepsWithRest = 0;
+    qint64 batch = 0;
+    int steps = 0;
     double largestRest = 0;
     for (const auto* each : reader.partitions) {
         const auto& points = each->commits.points;
@@ -97,19 +97,12 @@ qint64 batchOf(const History& history, const Reader& reader) {
             if (batch < kBatchMin)
                 return 0;
             ++steps;
-            if (points[i].offset < each->commits.last())
-                earlierBatch = std::gcd(earlierBatch, points[i].offset - points[i - 1].offset);
-            const double rest =
-                each->log.ends.at(points[i - 1].timeMs - kHandlingMs) - static_cast<double>(points[i].offset);
-            stepsWithRest += rest > 2 ? 1 : 0;
-            largestRest = std::max(largestRest, rest);
+            largestRest = std::max(largestRest, each->log.ends.at(points[i - 1].timeMs - kHandlingMs) -
+                                                    static_cast<double>(points[i].offset));
         }
     }
     // Any consumer commits even steps if its producer writes even batches, but then it leaves nothing.
-    // If it gets stuck, its last step alone is shorter and leaves a rest.
-    const int restsNeeded = earlierBatch > batch ? 2 : 1;
-    const bool isShown =
-        history.group.startsWith(u"connect-") ? steps >= 2 : steps >= 4 && stepsWithRest >= restsNeeded;
+    const bool isShown = history.group.startsWith(u"connect-") ? steps >= 2 : steps >= 4 && largestRest > 2;
     return isShown && largestRest < 1.5 * static_cast<double>(batch) ? batch : 0;
 }
 

@@ -92,8 +92,7 @@ const Plot kLoops[] = {
          SAID_ONLY(s, "stuck");
          QVERIFY(std::abs(s.last.first().sinceMs - blockedMs) < 12'000);
          QVERIFY(s.last.first().crashesAtMessage && s.last.first().next.command.contains(u"skip"));
-     },
-     19},
+     }},
     {"it crashes, and all its partitions stop", "stuck",
      [](Scene& s) {
          startBlocked(s, 3);
