@@ -119,10 +119,16 @@ private:
         return counts;
     }
 
+    /// The steps before it are known to be empty.
+    [[nodiscard]] qsizetype firstBusyStep() const {
+        return std::ranges::find_if(m_steps, [](const ActivityStep& step) { return step.messages != 0; }) -
+               m_steps.begin();
+    }
+
     /// The median of the steps just before a run, or 0 unless enough of them are known and nearly all have messages.
     [[nodiscard]] double usualBefore(Run run) const {
         constexpr qsizetype kStepsMin = 5, kStepsMax = 12;
-        const auto counts = sortedCounts({std::max<qsizetype>(0, run.first - kStepsMax), run.first});
+        const auto counts = sortedCounts({std::max(firstBusyStep(), run.first - kStepsMax), run.first});
         if (counts.size() < kStepsMin || counts[counts.size() / 10] == 0)
             return 0;
         return static_cast<double>(counts[counts.size() / 2]);
@@ -130,10 +136,9 @@ private:
 
     /// Traffic that was there at the start of the period may have gone on for any time.
     [[nodiscard]] bool wasSteadyBefore(Run run) const {
-        const auto first = std::ranges::find_if(m_steps, [](const ActivityStep& step) { return step.messages != 0; });
-        return first == m_steps.begin() ||
-               diagnosis::isSteadyTraffic(m_steps[run.first].fromMs - first->fromMs,
-                                          static_cast<double>(m_activity.sum(0, run.first).messages));
+        const qsizetype first = firstBusyStep();
+        return first == 0 || diagnosis::isSteadyTraffic(m_steps[run.first].fromMs - m_steps[first].fromMs,
+                                                        static_cast<double>(m_activity.sum(0, run.first).messages));
     }
 
     [[nodiscard]] std::optional<Run> unusualSilence() const {
