@@ -687,6 +687,8 @@
     <translation><numerusform>Mindestens %1 Nachricht</numerusform><numerusform>Mindestens %1 Nachrichten</numerusform></translation></message>
   <message><source>At least %1 messages in this period.</source>
     <translation>Mindestens %1 Nachrichten in diesem Zeitraum.</translation></message>
+  <message numerus="yes"><source>At least %Ln member(s) joined and left again.</source>
+    <translation><numerusform>Mindestens %Ln Mitglied ist beigetreten und wieder gegangen.</numerusform><numerusform>Mindestens %Ln Mitglieder sind beigetreten und wieder gegangen.</numerusform></translation></message>
   <message><source>At least one message in this period.</source>
     <translation>Mindestens eine Nachricht in diesem Zeitraum.</translation></message>
   <message><source>Back to normal since %1.</source>
@@ -727,6 +729,8 @@
     <translation>Mitglieder starten neu</translation></message>
   <message><source>Messages were skipped</source>
     <translation>Nachrichten wurden übersprungen</translation></message>
+  <message><source>No member read %1 for longer than its retention, so messages may have expired unread.</source>
+    <translation>Kein Mitglied hat %1 gelesen, und zwar länger als die Aufbewahrungszeit. Daher können Nachrichten ungelesen abgelaufen sein.</translation></message>
   <message><source>No member read %1.</source>
     <translation>Kein Mitglied las %1.</translation></message>
   <message><source>No member reads %1.</source>
@@ -755,6 +759,8 @@
     <translation>Eine Nachricht in diesem Zeitraum.</translation></message>
   <message><source>Partition %1 gets %2 of the messages, %3 times an even share.</source>
     <translation>Partition %1 erhält %2 der Nachrichten, %3-mal so viel wie bei gleichmäßiger Verteilung.</translation></message>
+  <message><source>Periodic runs</source>
+    <translation>Regelmäßige Läufe</translation></message>
   <message><source>Reads the group's past from the cluster, by default for the last 6 hours. Each point has the lag at its time, and the messages that were written and read in the step after it. The events are changes of members, resets and problems. Commits and members need the right to read __consumer_offsets.</source>
     <translation>Liest die Vergangenheit der Gruppe aus dem Cluster, standardmäßig die letzten 6 Stunden. Jeder Punkt enthält den Lag zu seiner Zeit und die Nachrichten, die im folgenden Schritt geschrieben und gelesen wurden. Ereignisse sind Mitgliederwechsel, zurückgesetzte Offsets und Probleme. Commits und Mitglieder erfordern das Recht, __consumer_offsets zu lesen.</translation></message>
   <message><source>Rebalancing since %1</source>
@@ -801,6 +807,8 @@
     <translation>Die Zahlen sind Näherungswerte. Grund: %1.</translation></message>
   <message><source>The group has read all messages.</source>
     <translation>Die Gruppe hat alle Nachrichten gelesen.</translation></message>
+  <message><source>The group ran from time to time</source>
+    <translation>Die Gruppe lief von Zeit zu Zeit</translation></message>
   <message numerus="yes"><source>The group was moved past %Ln message(s) in %1.</source>
     <translation><numerusform>Die Gruppe wurde in %1 um %Ln Nachricht vorgesetzt.</numerusform><numerusform>Die Gruppe wurde in %1 um %Ln Nachrichten vorgesetzt.</numerusform></translation></message>
   <message numerus="yes"><source>The group went back by %Ln message(s) in %1.</source>
@@ -815,10 +823,8 @@
     <translation>Der Lag wuchs in %1.</translation></message>
   <message><source>The last member left</source>
     <translation>Das letzte Mitglied ist ausgetreten</translation></message>
-  <message><source>The last message arrived at %1.</source>
-    <translation>Die letzte Nachricht kam um %1 an.</translation></message>
-  <message><source>The last message arrived on %1.</source>
-    <translation>Die letzte Nachricht kam am %1 an.</translation></message>
+  <message><source>The last message is dated %1.</source>
+    <translation>Die letzte Nachricht trägt den Zeitstempel %1.</translation></message>
   <message><source>The length of a step, such as 10m. By default the period has up to 180 round steps.</source>
     <translation>Die Länge eines Schritts, etwa 10m. Standardmäßig hat der Zeitraum bis zu 180 Schritte von runder Länge.</translation></message>
   <message><source>The members changed</source>
@@ -881,6 +887,8 @@
     <translation>beiden Gruppen</translation></message>
   <message><source>in the future</source>
     <translation>in der Zukunft</translation></message>
+  <message><source>it began to run from time to time</source>
+    <translation>sie begann, von Zeit zu Zeit zu laufen</translation></message>
   <message><source>its last member left</source>
     <translation>dem Austritt des letzten Mitglieds</translation></message>
   <message><source>its member was replaced</source>
@@ -2857,6 +2865,8 @@
 </context>
 <context>
   <name>ClusterFacts</name>
+  <message><source>%1 is recovering. %2</source>
+    <translation>%1 erholt sich. %2</translation></message>
   <message><source>%1 needs you first. %2</source>
     <translation>%1 braucht Sie zuerst. %2</translation></message>
   <message><source>%1 needs you. %2</source>
@@ -9562,8 +9572,8 @@
     <translation>Gelöscht</translation></message>
   <message><source>ID</source>
     <translation>ID</translation></message>
-  <message><source>It compares the cluster with what Samsa last saw, in the window, in samsa watch or with this command. Each change was made between two times.</source>
-    <translation>Der Befehl vergleicht den Cluster mit dem, was Samsa zuletzt gesehen hat: im Fenster, in samsa watch oder mit diesem Befehl. Jede Änderung liegt zwischen zwei Zeitpunkten.</translation></message>
+  <message><source>It compares the cluster with what Samsa last saw, in the window, in samsa watch or with this command. It knows only the period of a change.</source>
+    <translation>Der Befehl vergleicht den Cluster mit dem, was Samsa zuletzt gesehen hat: im Fenster, in samsa watch oder mit diesem Befehl. Er kennt nur den Zeitraum einer Änderung.</translation></message>
   <message><source>Items</source>
     <translation>Einträge</translation></message>
   <message><source>Kafka cannot remove partitions</source>
@@ -13535,6 +13545,8 @@
     <translation>Gruppe %1 ist immer wieder im Rebalancing.</translation></message>
   <message><source>Group %1 kept rebalancing.</source>
     <translation>Gruppe %1 war immer wieder im Rebalancing.</translation></message>
+  <message><source>Group %1 was not reading, and messages may have expired unread.</source>
+    <translation>Die Gruppe %1 hat nicht gelesen, und Nachrichten können ungelesen abgelaufen sein.</translation></message>
   <message><source>Group %1 was not reading.</source>
     <translation>Gruppe %1 las nicht.</translation></message>
   <message><source>Group %1 was stalled.</source>
@@ -20313,6 +20325,8 @@
 </context>
 <context>
   <name>Watch</name>
+  <message><source>%1 It has lost none since %2.</source>
+    <translation>%1 Seit %2 hat sie keine mehr verloren.</translation></message>
   <message><source>%1 It looks fine now, and Samsa is checking that it stays that way.</source>
     <translation>%1 Jetzt sieht es gut aus, und Samsa prüft, ob das so bleibt.</translation></message>
   <message><source>%1 It usually gets about %2.</source>
@@ -20355,6 +20369,8 @@
     <translation><numerusform>%Ln Consumer-Gruppe</numerusform><numerusform>%Ln Consumer-Gruppen</numerusform></translation></message>
   <message numerus="yes"><source>%Ln problem(s) are muted: %1.</source>
     <translation><numerusform>%Ln Problem ist stummgeschaltet: %1.</numerusform><numerusform>%Ln Probleme sind stummgeschaltet: %1.</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln problem(s) look fine now, and Samsa is checking that they stay that way: %1.</source>
+    <translation><numerusform>%Ln Problem scheint behoben, und Samsa prüft, ob das so bleibt: %1.</numerusform><numerusform>%Ln Probleme scheinen behoben, und Samsa prüft, ob das so bleibt: %1.</numerusform></translation></message>
   <message><source>Each is muted until it changes.</source>
     <translation>Jedes ist stummgeschaltet, bis es sich ändert.</translation></message>
   <message><source>It is muted until %1.</source>
@@ -23256,11 +23272,11 @@
     <translation>Entfernen</translation></message>
   <message><source>Replace rule</source>
     <translation>Regel ersetzen</translation></message>
-  <message><source>Samsa notifies you when the problem has lasted, and again when it ends.</source>
-    <translation>Samsa benachrichtigt Sie, wenn das Problem so lange andauert, und erneut, wenn es endet.</translation></message>
+  <message><source>Samsa notifies you when the problem has lasted long enough, and again when it ends.</source>
+    <translation>Samsa benachrichtigt Sie, wenn das Problem lange genug andauert, und erneut, wenn es endet.</translation></message>
   <message><source>Save rule</source>
     <translation>Regel speichern</translation></message>
-  <message><source>The alert fires at %1.</source>
+  <message><source>The alert fires with %1.</source>
     <translation>Schwelle des Alarms: %1.</translation></message>
   <message><source>Topic</source>
     <translation>Topic</translation></message>

@@ -48,6 +48,8 @@
     <translation><numerusform>About %1 message</numerusform><numerusform>About %1 messages</numerusform></translation></message>
   <message numerus="yes"><source>At least %1 message(s)</source>
     <translation><numerusform>At least %1 message</numerusform><numerusform>At least %1 messages</numerusform></translation></message>
+  <message numerus="yes"><source>At least %Ln member(s) joined and left again.</source>
+    <translation><numerusform>At least %Ln member joined and left again.</numerusform><numerusform>At least %Ln members joined and left again.</numerusform></translation></message>
   <message numerus="yes"><source>Stuck in %Ln partition(s) since %1</source>
     <translation><numerusform>Stuck in %Ln partition since %1</numerusform><numerusform>Stuck in %Ln partitions since %1</numerusform></translation></message>
   <message numerus="yes"><source>The group was moved past %Ln message(s) in %1.</source>
@@ -810,6 +812,8 @@
     <translation><numerusform>%Ln consumer group</numerusform><numerusform>%Ln consumer groups</numerusform></translation></message>
   <message numerus="yes"><source>%Ln problem(s) are muted: %1.</source>
     <translation><numerusform>%Ln problem is muted: %1.</numerusform><numerusform>%Ln problems are muted: %1.</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln problem(s) look fine now, and Samsa is checking that they stay that way: %1.</source>
+    <translation><numerusform>%Ln problem looks fine now, and Samsa is checking that it stays that way: %1.</numerusform><numerusform>%Ln problems look fine now, and Samsa is checking that they stay that way: %1.</numerusform></translation></message>
 </context>
 <context>
   <name>app::desktop::InterruptedReplays</name>

@@ -687,6 +687,8 @@
     <translation><numerusform>至少 %1 条消息</numerusform></translation></message>
   <message><source>At least %1 messages in this period.</source>
     <translation>此时间段内至少有 %1 条消息。</translation></message>
+  <message numerus="yes"><source>At least %Ln member(s) joined and left again.</source>
+    <translation><numerusform>至少 %Ln 个成员加入后又离开。</numerusform></translation></message>
   <message><source>At least one message in this period.</source>
     <translation>此时间段内至少有 1 条消息。</translation></message>
   <message><source>Back to normal since %1.</source>
@@ -727,6 +729,8 @@
     <translation>成员重启中</translation></message>
   <message><source>Messages were skipped</source>
     <translation>消息被跳过</translation></message>
+  <message><source>No member read %1 for longer than its retention, so messages may have expired unread.</source>
+    <translation>没有成员读取 %1 的时间超过了其保留期，因此消息可能未经读取就已过期。</translation></message>
   <message><source>No member read %1.</source>
     <translation>当时没有成员读取 %1。</translation></message>
   <message><source>No member reads %1.</source>
@@ -755,6 +759,8 @@
     <translation>此时间段内有 1 条消息。</translation></message>
   <message><source>Partition %1 gets %2 of the messages, %3 times an even share.</source>
     <translation>分区 %1 收到 %2 的消息，是平均份额的 %3 倍。</translation></message>
+  <message><source>Periodic runs</source>
+    <translation>定期运行</translation></message>
   <message><source>Reads the group's past from the cluster, by default for the last 6 hours. Each point has the lag at its time, and the messages that were written and read in the step after it. The events are changes of members, resets and problems. Commits and members need the right to read __consumer_offsets.</source>
     <translation>从集群读取组的过往数据，默认为最近 6 小时。每个点包含当时的积压，以及随后一个时段内写入和读取的消息数。事件包括成员变更、重置和问题。获取提交和成员信息需要 __consumer_offsets 的读取权限。</translation></message>
   <message><source>Rebalancing since %1</source>
@@ -801,6 +807,8 @@
     <translation>这些数字为近似值。原因：%1。</translation></message>
   <message><source>The group has read all messages.</source>
     <translation>该组已读完所有消息。</translation></message>
+  <message><source>The group ran from time to time</source>
+    <translation>该组不时运行</translation></message>
   <message numerus="yes"><source>The group was moved past %Ln message(s) in %1.</source>
     <translation><numerusform>该组在 %1 中被前移，跳过了 %Ln 条消息。</numerusform></translation></message>
   <message numerus="yes"><source>The group went back by %Ln message(s) in %1.</source>
@@ -815,10 +823,8 @@
     <translation>%1 中的积压增加了。</translation></message>
   <message><source>The last member left</source>
     <translation>最后一个成员已离开</translation></message>
-  <message><source>The last message arrived at %1.</source>
-    <translation>最后一条消息于 %1 到达。</translation></message>
-  <message><source>The last message arrived on %1.</source>
-    <translation>最后一条消息于 %1 到达。</translation></message>
+  <message><source>The last message is dated %1.</source>
+    <translation>最后一条消息的时间戳为 %1。</translation></message>
   <message><source>The length of a step, such as 10m. By default the period has up to 180 round steps.</source>
     <translation>每个时段的长度，例如 10m。默认将时间段分为最多 180 个长度取整的时段。</translation></message>
   <message><source>The members changed</source>
@@ -881,6 +887,8 @@
     <translation>两个组</translation></message>
   <message><source>in the future</source>
     <translation>在未来</translation></message>
+  <message><source>it began to run from time to time</source>
+    <translation>它开始不时运行</translation></message>
   <message><source>its last member left</source>
     <translation>最后一个成员离开</translation></message>
   <message><source>its member was replaced</source>
@@ -2857,6 +2865,8 @@
 </context>
 <context>
   <name>ClusterFacts</name>
+  <message><source>%1 is recovering. %2</source>
+    <translation>%1 正在恢复。%2</translation></message>
   <message><source>%1 needs you first. %2</source>
     <translation>%1 最需要您关注。%2</translation></message>
   <message><source>%1 needs you. %2</source>
@@ -9562,8 +9572,8 @@
     <translation>已删除</translation></message>
   <message><source>ID</source>
     <translation>ID</translation></message>
-  <message><source>It compares the cluster with what Samsa last saw, in the window, in samsa watch or with this command. Each change was made between two times.</source>
-    <translation>将集群与 Samsa 上次在窗口、samsa watch 或此命令中看到的状态进行比较。每项变更都发生在两个时间点之间。</translation></message>
+  <message><source>It compares the cluster with what Samsa last saw, in the window, in samsa watch or with this command. It knows only the period of a change.</source>
+    <translation>将集群与 Samsa 上次在窗口、samsa watch 或此命令中看到的状态进行比较。只能得知变更发生的时间段。</translation></message>
   <message><source>Items</source>
     <translation>条目</translation></message>
   <message><source>Kafka cannot remove partitions</source>
@@ -13535,6 +13545,8 @@
     <translation>组 %1 在反复再均衡。</translation></message>
   <message><source>Group %1 kept rebalancing.</source>
     <translation>组 %1 曾反复再均衡。</translation></message>
+  <message><source>Group %1 was not reading, and messages may have expired unread.</source>
+    <translation>组 %1 当时未在读取，消息可能未经读取就已过期。</translation></message>
   <message><source>Group %1 was not reading.</source>
     <translation>组 %1 曾停止读取。</translation></message>
   <message><source>Group %1 was stalled.</source>
@@ -20313,6 +20325,8 @@
 </context>
 <context>
   <name>Watch</name>
+  <message><source>%1 It has lost none since %2.</source>
+    <translation>%1 自 %2 起未再丢失消息。</translation></message>
   <message><source>%1 It looks fine now, and Samsa is checking that it stays that way.</source>
     <translation>%1目前看来已正常，Samsa 正在确认能否保持。</translation></message>
   <message><source>%1 It usually gets about %2.</source>
@@ -20355,6 +20369,8 @@
     <translation><numerusform>%Ln 个消费者组</numerusform></translation></message>
   <message numerus="yes"><source>%Ln problem(s) are muted: %1.</source>
     <translation><numerusform>已屏蔽 %Ln 个问题：%1。</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln problem(s) look fine now, and Samsa is checking that they stay that way: %1.</source>
+    <translation><numerusform>%Ln 个问题目前看来已恢复，Samsa 正在确认其是否保持正常：%1。</numerusform></translation></message>
   <message><source>Each is muted until it changes.</source>
     <translation>每个问题都将屏蔽至其发生变化。</translation></message>
   <message><source>It is muted until %1.</source>
@@ -23256,11 +23272,11 @@
     <translation>移除</translation></message>
   <message><source>Replace rule</source>
     <translation>替换规则</translation></message>
-  <message><source>Samsa notifies you when the problem has lasted, and again when it ends.</source>
+  <message><source>Samsa notifies you when the problem has lasted long enough, and again when it ends.</source>
     <translation>问题持续达到该时长时，Samsa 会通知您，问题结束时会再次通知。</translation></message>
   <message><source>Save rule</source>
     <translation>保存规则</translation></message>
-  <message><source>The alert fires at %1.</source>
+  <message><source>The alert fires with %1.</source>
     <translation>告警触发条件：%1。</translation></message>
   <message><source>Topic</source>
     <translation>主题</translation></message>

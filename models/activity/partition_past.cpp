@@ -242,7 +242,8 @@ bool PartitionPast::mayHaveLostIn(qint64 fromMs, qint64 toMs) const {
 
 qint64 PartitionPast::resumedMs(qint64 fromMs, qint64 toMs) const {
     auto commit = std::ranges::upper_bound(m_commits, toMs, {}, &past::Commit::timeMs);
-    while (commit - m_commits.begin() > 1 && (--commit)->timeMs > fromMs) {
+    while (commit - m_commits.begin() > 1 && std::prev(commit)->timeMs > fromMs) {
+        --commit;
         const past::Commit& before = *std::prev(commit);
         if (commit->timeMs - before.timeMs >= kCommitPauseMinMs &&
             cautiousEndAt(commit->timeMs - kCommitPauseMinMs) > before.offset)
