@@ -84,8 +84,9 @@ Result<std::unique_ptr<LoneWatch>> LoneWatch::start(workbench::Cluster& cluster,
     }
     for (const auto& rule : rules)
         watch->m_monitor.set(rule);
-    new models::watch::Watcher(&watch->m_session,
-                               {.alerts = &watch->m_monitor, .database = database, .masks = [masks] { return masks; }});
+    new models::watch::Watcher(&watch->m_session, {.alerts = &watch->m_monitor, .database = database, .masks = [masks] {
+                                                       return std::optional(masks);
+                                                   }});
     watch->m_session.connectToCluster();
     if (const auto& error = watch->m_session.stateError(); watch->m_session.state() == session::SessionState::Failed)
         return fail(ErrorCode::Unreachable, error.what, error.why); // It would not try again.

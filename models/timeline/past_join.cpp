@@ -134,6 +134,15 @@ bool owesEarlierMessages(const Progress& watched, const Progress& past) {
            past.pastEnds.firstMs() <= past.commits.firstMs();
 }
 
+/// A partition may answer later than its group, as after a restart of its leader. Its trail then begins after the seam,
+/// like one that a jump has cut, but at the offset where the past ends.
+bool continuesPast(const Progress& watched, const Progress& past, const Seam& seam) {
+    if (watched.commits.isEmpty())
+        return false;
+    return watched.commits.firstMs() <= seam.seamMs || (watched.resetMs <= seam.seamMs && !past.commits.isEmpty() &&
+                                                        watched.commits.points.first().offset == past.commits.last());
+}
+
 void joinProgress(Progress& watched, const Progress& past, const QList<Jump>& jumps, const Seam& seam) {
     watched.pastEnds = past.pastEnds;
     if (watched.memberId == past.memberId)
@@ -143,7 +152,7 @@ void joinProgress(Progress& watched, const Progress& past, const QList<Jump>& ju
         watched.resetBy = past.resetBy;
         watched.resets = past.resets;
     }
-    if (watched.hasCommit != past.hasCommit || watched.commits.isEmpty() || watched.commits.firstMs() > seam.seamMs)
+    if (watched.hasCommit != past.hasCommit || !continuesPast(watched, past, seam))
         return;
     if (owesEarlierMessages(watched, past)) {
         const qint64 lastMs = watched.commits.lastMs();

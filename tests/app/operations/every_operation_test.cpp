@@ -271,6 +271,8 @@ class EveryOperationTest : public QObject {
             prepareUnfinishedRun();
         } else if (id == u"state undo") {
             prepareChangeOfAnotherClient();
+        } else if (id == u"alert unmute") {
+            must(u"alert mute disk --for 2h"_s);
         } else if (id == u"mask remove") {
             must(u"mask add orders value.email"_s);
         } else if (id == u"webhook remove") {

@@ -164,6 +164,21 @@ private slots:
         QCOMPARE(watched.departed.value(0).id, u"member-1"_s); // It left just before the first poll.
     }
 
+    void aPartitionThatAnswersLaterThanItsGroupGetsItsPast() {
+        m_group->run(at(0), at(10));
+        m_group->write({at(11)});
+        m_group->offsets->nowMs = at(20);
+        past::Budget budget = past::Budget::ofGroup();
+        const auto past = reconstructor()->readGroup({m_group->name, past::Period::rounded(at(0), at(20))}, budget);
+        timeline::GroupRecord watched;
+        watched.fromMs = watched.resumedMs = at(20);
+        watched.nowMs = at(20) + 2000;
+        watched.partitions = {
+            {.partition = {m_group->name, 0}, .commits = {{{watched.nowMs, 600}}}, .hasCommit = true, .lag = 1}};
+        timeline::joinPast(watched, past.value().record);
+        QCOMPARE_LE(watched.partitions.first().commits.stillSinceMs(), at(11));
+    }
+
     void aGroupInTroubleIsReadAgain() {
         playStall();
         JudgedCluster cluster;
