@@ -1,5 +1,5 @@
 #pragma once
-// Runs the window's program after its window has closed, so that the same sessions go on watching, with the same
+// Runs the window's program after its window has closed, so that the same sessions keep watching, with the same
 // secrets. Alerts are shown on the desktop. Use it on the interface thread.
 
 #include "models/workbench/services.h"

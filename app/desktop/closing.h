@@ -1,5 +1,5 @@
 #pragma once
-// Decides what goes on when the window closes: local clusters that other programs use, and the watching of clusters
+// Decides what continues when the window closes: local clusters that other programs use, and the watching of clusters
 // that have alert rules. It asks about both in one question. Use it on the interface thread.
 
 #include "models/workbench/services.h"
@@ -15,7 +15,7 @@ public:
 
     /// Returns false if it has asked the user, or is still keeping a cluster running. It then closes the window itself.
     bool mayClose();
-    /// Whether the window has closed, and the program is to go on without it.
+    /// Whether the window has closed, and the program should keep running without it.
     [[nodiscard]] bool keepsWatching() const { return m_keepsWatching; }
 
 private:

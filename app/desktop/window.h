@@ -28,7 +28,7 @@ public:
     [[nodiscard]] ui::shell::MainWindow& main() { return *m_main; }
     [[nodiscard]] ui::shell::ActionRegistry& actions() { return m_actions; }
     [[nodiscard]] Sample& sample() { return *m_sample; }
-    /// Whether the window has closed, and the program is to go on without it.
+    /// Whether the window has closed, and the program should keep running without it.
     [[nodiscard]] bool keepsWatching() const { return m_closing->keepsWatching(); }
     /// Shows `place`, else the last tab, else the first cluster, else the welcome page.
     void start(const std::optional<ui::shell::Location>& place);

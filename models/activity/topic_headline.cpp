@@ -134,7 +134,7 @@ private:
         return static_cast<double>(counts[counts.size() / 2]);
     }
 
-    /// Traffic that was there at the start of the period may have gone on for any time.
+    /// Traffic that was there at the start of the period may have begun at any earlier time.
     [[nodiscard]] bool wasSteadyBefore(Run run) const {
         const qsizetype first = firstBusyStep();
         return first == 0 || diagnosis::isSteadyTraffic(m_steps[run.first].fromMs - m_steps[first].fromMs,

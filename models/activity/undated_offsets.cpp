@@ -87,7 +87,7 @@ bool isOlderThanRead(const PartitionEvidence& evidence, const CommitPause& pause
 /// The end of the messages in the pause that cannot be dated, or its offset if there are none.
 qint64 undatedUpTo(const PartitionEvidence& evidence, const Trail& ends, const CommitPause& pause) {
     const auto endAt = [&evidence](qint64 timeMs) { return past::endAt(evidence.log, evidence.partition, timeMs); };
-    // Writing goes on during a real stall. Otherwise the messages have probably arrived just before they were read.
+    // Writes continue during a real stall. Otherwise the messages have probably arrived just before they were read.
     if (const auto middleMs = middleOfWait(evidence, ends, pause))
         if (const auto end = endAt(*middleMs); end > pause.offset && end == endAt(pause.toMs))
             return *end;

@@ -39,7 +39,7 @@ QList<Effect> effectsBehind(Cause cause) {
     }
 }
 
-/// A group that has gone on reading these topics has not lost its access to them.
+/// A group that has kept reading these topics has not lost its access to them.
 bool hasReadSince(const History& history, const QSet<QString>& topics, qint64 timeMs) {
     return std::ranges::any_of(history.partitions, [&](const PartitionHistory& each) {
         return topics.contains(each.partition.topic) && each.commits.firstMs() < each.commits.stillSinceMs() &&

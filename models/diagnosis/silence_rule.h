@@ -8,7 +8,7 @@ namespace models::diagnosis {
 /// A topic is silent if it got this many messages steadily, and then lacks as many.
 inline constexpr double kSilenceMessages = 60;
 
-/// Whether traffic lasted long enough to be expected to go on. A load of a few minutes does not.
+/// Whether traffic lasted long enough to be expected to continue. A load of a few minutes does not.
 constexpr bool isSteadyTraffic(qint64 busyMs, double messages) {
     constexpr qint64 kSteadyMs = 6 * 60'000LL;
     return busyMs >= kSteadyMs && messages >= kSilenceMessages;

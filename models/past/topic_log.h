@@ -36,7 +36,7 @@ struct PartitionLog {
     QMap<qint64, Finding> findings = {}; ///< By the offset that was sampled.
     /// The offsets of messages that are stamped ahead of those after them, and from when lookups that find them
     /// mislead. That time is 0 for a message that is ahead of this computer's clock. Such an entry is not stored, and
-    /// each check makes it anew, because the clock may be wrong.
+    /// each check recomputes it, because the clock may be wrong.
     QMap<qint64, qint64> misleadingFromMs = {};
     std::optional<Error> error = {}; ///< Why a lookup has failed since the last refresh.
     bool mayBeRewound = false;       ///< The next refresh checks that the lookups still hold. It is true after loading.

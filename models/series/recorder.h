@@ -18,7 +18,7 @@ public:
 
     /// Once it is known which cluster answers under the key. Again, with another one: its predecessor's past is gone.
     void claim(const QString& clusterId);
-    /// Learns anew where the saved series end, after another process has extended them.
+    /// Rereads where the saved series end, after another process has extended them.
     void claimAgain();
     [[nodiscard]] const QString& clusterId() const { return m_clusterId; }
     /// Hands on what was measured. A timer does this too, but not while the last portion is still being written.
