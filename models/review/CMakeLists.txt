@@ -1,0 +1,17 @@
+samsa_qt_library(models_review
+  SOURCES
+    check_access.cpp
+
+    check_availability.cpp
+
+    check_cleaning.cpp
+
+    check_consumers.cpp
+
+    check_disks.cpp
+    check_waste.cpp
+
+    facts.cpp finding.cpp review.cpp
+  LINKS models_base models_client models_operations models_store
+  PRIVATE_LINKS models_access models_changes models_compaction models_diagnosis models_groups models_maintenance
+    models_past models_series models_topics models_wire)

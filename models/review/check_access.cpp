@@ -1,0 +1,9 @@
+#include "models/review/checks.h"
+
+namespace models::review {
+
+QList<Check> accessChecks() {
+    return {};
+}
+
+} // namespace models::review

@@ -1,0 +1,9 @@
+#include "models/review/checks.h"
+
+namespace models::review {
+
+QList<Check> wasteChecks() {
+    return {};
+}
+
+} // namespace models::review

@@ -1,0 +1,12 @@
+#pragma once
+
+#include "models/operations/context.h"
+#include "models/review/facts.h"
+
+namespace models::review {
+
+/// Reads a cluster with a number of round trips that does not depend on its size, and writes nothing to it. It blocks,
+/// and ends when the context's back ends are cancelled. It fails only if the metadata cannot be read.
+Result<Facts> readFacts(operations::Context& context);
+
+} // namespace models::review

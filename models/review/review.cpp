@@ -1,0 +1,79 @@
+#include "models/review/review.h"
+
+#include "models/review/text.h"
+
+namespace models::review {
+
+namespace {
+
+/// The gaps that all checks share.
+QList<Gap> hiddenParts(const Facts& facts) {
+    QList<Gap> gaps;
+    if (!facts.topicVisibility.isExact())
+        gaps.append({{}, Text::tr("some topics"), facts.topicVisibility.reason});
+    if (facts.topicSettings && facts.topicSettings->size() < facts.metadata.topics.size())
+        gaps.append({{}, Text::tr("some topics' settings"), Text::tr("the cluster did not report them")});
+    if (facts.groups && !facts.groupVisibility.isExact())
+        gaps.append({{}, Text::tr("some groups"), facts.groupVisibility.reason});
+    return gaps;
+}
+
+void runCheck(const Check& check, const Facts& facts, Review& result) {
+    auto checked = check.run(facts);
+    if (!checked) {
+        result.gaps.append({check.kind, check.title, checked.error().why});
+        return;
+    }
+    result.checked.append(check.title);
+    if (!checked->completeness.isExact())
+        result.gaps.append({check.kind, check.title, checked->completeness.reason, true});
+    for (auto& finding : checked->findings) {
+        finding.kind = check.kind;
+        finding.area = check.area;
+        result.findings.append(std::move(finding));
+    }
+}
+
+} // namespace
+
+QList<Check> allChecks() {
+    return availabilityChecks() + diskChecks() + accessChecks() + consumerChecks() + wasteChecks() + cleaningChecks();
+}
+
+int Review::openCount(Severity severity) const {
+    const auto counts = [severity](const Finding& finding) {
+        return finding.severity == severity && !finding.isAccepted();
+    };
+    return static_cast<int>(std::ranges::count_if(findings, counts));
+}
+
+const Finding* Review::find(const QString& id) const {
+    const auto found = std::ranges::find(findings, id, &Finding::id);
+    return found == findings.end() ? nullptr : &*found;
+}
+
+Review review(const Facts& facts, const QList<Check>& checks) {
+    Review result{.takenMs = facts.nowMs, .gaps = hiddenParts(facts)};
+    for (const auto& check : checks)
+        runCheck(check, facts, result);
+    std::ranges::stable_sort(result.findings, [](const Finding& first, const Finding& second) {
+        return first.severity != second.severity ? first.severity > second.severity : first.area < second.area;
+    });
+    return result;
+}
+
+QString notCheckedLine(const Review& review) {
+    QStringList reasons;
+    QHash<QString, QStringList> titles;
+    for (const auto& gap : review.gaps) {
+        if (!titles.contains(gap.reason))
+            reasons.append(gap.reason);
+        titles[gap.reason].append(gap.isPartial ? Text::tr("%1 (in part)").arg(gap.title) : gap.title);
+    }
+    QStringList clauses;
+    for (const auto& reason : reasons)
+        clauses.append(Text::tr("%1, because %2").arg(QLocale().createSeparatedList(titles.value(reason)), reason));
+    return clauses.isEmpty() ? QString() : Text::tr("Not checked: %1.").arg(clauses.join(u"; "));
+}
+
+} // namespace models::review
