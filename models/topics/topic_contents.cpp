@@ -139,6 +139,20 @@ TopicContents contentsOf(operations::Context& context, const client::TopicState&
     return contentsOf(context, TopicList{&topic}).value(topic.name);
 }
 
+void addNewestTimes(operations::Context& context, QHash<QString, TopicContents>& all) {
+    QList<client::OffsetQuery> queries;
+    for (const auto& [name, topic] : std::as_const(all).asKeyValueRange())
+        for (const auto& [id, partition] : topic.partitions.asKeyValueRange())
+            if (partition.messages() > 0)
+                queries.append({{name, id}, client::OffsetAt::MaxTimestamp});
+    const auto admin = context.backend<wire::AdminClient>();
+    if (queries.isEmpty() || !admin)
+        return;
+    for (const auto& answer : (*admin)->offsetsQuickly(queries).value_or(QList<client::OffsetResult>()))
+        if (!answer.error)
+            all[answer.partition.topic].partitions[answer.partition.partition].newestMs = answer.timestampMs;
+}
+
 void addSizes(operations::Context& context, const client::TopicState& topic, TopicContents& contents) {
     const auto sizes = context.once(u"replica-sizes"_s, [&context] { return readReplicaSizes(context); });
     for (const auto& state : topic.partitions) {

@@ -10,14 +10,17 @@ namespace models::topics {
 struct PartitionContents {
     qint64 first = client::kUnknown;
     qint64 end = client::kUnknown;
-    qint64 bytes = client::kUnknown; ///< The size of one replica.
-    std::optional<Error> error = {}; ///< Why the offsets are unknown.
+    qint64 bytes = client::kUnknown;    ///< The size of one replica.
+    std::optional<Error> error = {};    ///< Why the offsets are unknown.
+    qint64 newestMs = client::kUnknown; ///< The highest timestamp of its messages.
+    bool operator==(const PartitionContents&) const = default;
     /// The number of offsets. Transaction markers and gaps left by compaction are included.
     [[nodiscard]] qint64 messages() const { return error ? client::kUnknown : end - first; }
 };
 
 struct TopicContents {
     QMap<int, PartitionContents> partitions;
+    bool operator==(const TopicContents&) const = default;
     /// AtLeast if some partitions could not be counted, and Unknown if none could.
     [[nodiscard]] Figure messages() const;
     [[nodiscard]] Figure bytes() const;
@@ -30,6 +33,9 @@ using TopicList = QList<const client::TopicState*>;
 /// Reads the offsets of all these topics together. The result is keyed by topic name.
 QHash<QString, TopicContents> contentsOf(operations::Context& context, const TopicList& topics);
 TopicContents contentsOf(operations::Context& context, const client::TopicState& topic);
+
+/// Fills in `newestMs` of the partitions that have messages. That needs Kafka 3.0.
+void addNewestTimes(operations::Context& context, QHash<QString, TopicContents>& all);
 
 /// Fills in the sizes that the brokers report. That needs the right to describe the cluster.
 void addSizes(operations::Context& context, const client::TopicState& topic, TopicContents& contents);

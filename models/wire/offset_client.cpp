@@ -6,6 +6,7 @@
 #include "embedded-broker/protocol/record_batch.h"
 #include "models/client/admin_types.h"
 #include "models/wire/conversions.h"
+#include "models/wire/fetched_records.h"
 #include "models/wire/promised.h"
 #include "models/wire/request_router.h"
 
@@ -40,7 +41,9 @@ struct MeteredResponse : Base {
     }
 };
 
-protocol::FetchRequest timestampsRequest(const QList<OffsetClient::Position>& positions, int bytesEach) {
+constexpr Versions kFetchByTopicName{.last = 12};
+
+protocol::FetchRequest positionsRequest(const QList<OffsetClient::Position>& positions, int bytesEach) {
     protocol::FetchRequest request;
     request.replicaId = -1;
     request.maxWaitMs = 500; // Only tiered storage needs the time, because no bytes are waited for.
@@ -91,6 +94,49 @@ QList<OffsetClient::Timestamps> timestampsIn(const QList<OffsetClient::Position>
                 offsets.contains(partition))
                 all.append(timestampsOf({partition, offsets[partition]}, each));
     return all;
+}
+
+/// A broker compresses each batch by itself, and leaves its header as it is.
+qint64 bytesWithZstd(const protocol::RecordBatchView& batch) {
+    const auto stored = static_cast<qint64>(batch.sizeInBytes());
+    if (batch.codec() != protocol::Codec::None || batch.isControl())
+        return stored;
+    std::vector<std::byte> packed;
+    protocol::compress(protocol::Codec::Zstd, batch.compressedRecords(), packed);
+    return stored - std::ssize(batch.compressedRecords()) + std::ssize(packed);
+}
+
+Result<BatchSample> batchSampleOf(const client::TopicPartition& partition, const FetchedRecords::Data& response,
+                                  const SampleOptions& options) {
+    if (response.errorCode != 0)
+        return std::unexpected(kafkaError(client::partitionName(partition), response.errorCode));
+    BatchSample sample;
+    protocol::BatchWalker walker(response.records.slice().bytes());
+    while (const auto batch = walker.next()) {
+        sample.storedBytes += static_cast<qint64>(batch->sizeInBytes());
+        sample.newestMs = std::max<qint64>(sample.newestMs, batch->maxTimestamp());
+        if (options.measuresCompression)
+            sample.compressedBytes += bytesWithZstd(*batch);
+    }
+    FetchedRecords fetched(response, false);
+    for (qint64 position = 0; options.recordsKept > 0 && fetched.hasBatch();) {
+        sample.records += TRY(fetched.takeBatch(position, false));
+        sample.records.removeIf([](const client::Record& record) { return !record.value || record.value->isEmpty(); });
+        if (sample.records.size() > options.recordsKept)
+            sample.records = sample.records.last(options.recordsKept);
+    }
+    return sample;
+}
+
+OffsetClient::Samples batchSamplesIn(const protocol::FetchResponse& response, const SampleOptions& options) {
+    OffsetClient::Samples samples;
+    for (const auto& topic : response.responses) {
+        for (const auto& each : topic.partitions) {
+            const client::TopicPartition partition{QString::fromStdString(topic.topic), each.partitionIndex};
+            samples.insert(partition, batchSampleOf(partition, each, options));
+        }
+    }
+    return samples;
 }
 
 template <class T>
@@ -218,7 +264,6 @@ OffsetClient::listOffsets(const QList<Request<client::OffsetQuery>>& requests) {
 
 QList<Result<QList<OffsetClient::Timestamps>>> OffsetClient::fetchTimestamps(const QList<Request<Position>>& requests,
                                                                              int bytesEach) {
-    constexpr Versions kByTopicName{.last = 12};
     const QString what = Attempt::tr("read timestamps");
     QList<client::Answer<QList<Timestamps>>> answers;
     for (const auto& request : requests) {
@@ -228,9 +273,24 @@ QList<Result<QList<OffsetClient::Timestamps>>> OffsetClient::fetchTimestamps(con
         // librdkafka's consumer reads ahead, so its traffic could not be bounded.
         answers.append(m_private->library ? unsupportedByLibrary<QList<Timestamps>>(what)
                                           : m_private->askLeader<protocol::FetchResponse>(
-                                                request.leader, timestampsRequest(request.queries, bytesEach), what,
-                                                kByTopicName, convert));
+                                                request.leader, positionsRequest(request.queries, bytesEach), what,
+                                                kFetchByTopicName, convert));
     }
+    return resultsOfAll(answers);
+}
+
+QList<Result<OffsetClient::Samples>> OffsetClient::fetchSamples(const QList<Request<Position>>& requests,
+                                                                const SampleOptions& options) {
+    const QString what = Attempt::tr("read messages");
+    const auto convert = [options](const protocol::FetchResponse& response) {
+        return batchSamplesIn(response, options);
+    };
+    QList<client::Answer<Samples>> answers;
+    for (const auto& [leader, positions] : requests)
+        answers.append(m_private->library ? unsupportedByLibrary<Samples>(what)
+                                          : m_private->askLeader<protocol::FetchResponse>(
+                                                leader, positionsRequest(positions, options.bytesEach), what,
+                                                kFetchByTopicName, convert));
     return resultsOfAll(answers);
 }
 

@@ -5,6 +5,7 @@
 //
 // The calls block and must not overlap. cancel() may come from any thread.
 
+#include "models/wire/batch_sample.h"
 #include "models/wire/wire_client.h"
 
 namespace models::wire {
@@ -43,6 +44,9 @@ public:
     QList<Result<QList<client::OffsetResult>>> listOffsets(const QList<Request<client::OffsetQuery>>& requests);
     /// Kafka always returns a whole batch for the first position of a request, even if it exceeds `bytesEach`.
     QList<Result<QList<Timestamps>>> fetchTimestamps(const QList<Request<Position>>& requests, int bytesEach);
+    using Samples = QHash<client::TopicPartition, Result<BatchSample>>;
+    /// The same holds for these fetches.
+    QList<Result<Samples>> fetchSamples(const QList<Request<Position>>& requests, const SampleOptions& options);
 
     /// Returns the traffic since the last call.
     Traffic takeTraffic();
