@@ -44,7 +44,7 @@ Result<CleanState> cleanState(LogCore& core, WallMs now) {
     if (core.config.minCompactionLagMs > 0) {
         for (auto at = dirty; at != active && at->first < bound; ++at) {
             TRY(core.loadIndex(*at->second));
-            if (clock.aged(at->second->newestMs()) > now - core.config.minCompactionLagMs) {
+            if (now < cleanableAtMs(core.config, clock.aged(at->second->newestMs()))) {
                 bound = at->first;
                 break;
             }
@@ -61,10 +61,9 @@ Result<CleanState> cleanState(LogCore& core, WallMs now) {
     for (auto at = dirty; at != end && at->first < state.firstUncleanable; ++at)
         state.dirtyBytes += at->second->size;
     if (core.config.maxCompactionLagMs < std::numeric_limits<std::int64_t>::max()) {
-        const auto until = now - std::max<std::int64_t>(core.config.maxCompactionLagMs, 0);
         for (auto at = dirty; at != active && !state.overdue; ++at) {
             const auto first = TRY(firstTimestamp(core, *at->second));
-            state.overdue = first > 0 && clock.aged(first) < until;
+            state.overdue = first > 0 && now >= overdueAtMs(core.config, clock.aged(first));
         }
     }
     return state;
@@ -154,8 +153,8 @@ void Cleaner::look() {
         }
         if (state->checkpointWrong)
             setCleanOffset(*core, state->firstDirty);
-        const bool due = isRequested(*core, *state) || (state->overdue && state->dirtyBytes > 0) ||
-                         state->dirtyRatio() > core->config.minCleanableDirtyRatio;
+        const bool due = isRequested(*core, *state) ||
+                         isDueForCleaning(core->config, state->cleanBytes, state->dirtyBytes, state->overdue);
         if (due && (!dirtiest || state->dirtyRatio() > best.dirtyRatio())) {
             // A start takes gaps in offsets for a torn log, unless all of it is known to be on disk.
             if (core->progress.checkpointable() < state->firstUncleanable) {

@@ -12,6 +12,7 @@
 #include "embedded-broker/storage/clean_run.h"
 #include "embedded-broker/storage/flusher.h"
 #include "embedded-broker/storage/log_manager.h"
+#include "embedded-broker/storage/log_rules.h"
 
 #include <functional>
 #include <memory>
@@ -28,10 +29,7 @@ struct CleanState {
     std::uint64_t dirtyBytes = 0;   ///< that could be cleaned
     bool overdue = false;           ///< max.compaction.lag.ms
     bool checkpointWrong = false;   ///< the clean offset lies outside the log
-    [[nodiscard]] double dirtyRatio() const {
-        const auto all = cleanBytes + dirtyBytes;
-        return all == 0 ? 0 : static_cast<double>(dirtyBytes) / static_cast<double>(all);
-    }
+    [[nodiscard]] double dirtyRatio() const { return dirtyRatioOf(cleanBytes, dirtyBytes); }
 };
 /// May read the time index of segments of before this start, once each, where a compaction lag is set.
 Result<CleanState> cleanState(LogCore& core, WallMs now);

@@ -2,6 +2,7 @@
 
 #include "embedded-broker/base/log.h"
 #include "embedded-broker/storage/flusher.h"
+#include "embedded-broker/storage/log_rules.h"
 
 #include <algorithm>
 #include <utility>
@@ -113,8 +114,8 @@ namespace {
 
 /// Kafka draws a value below segment.jitter.ms for each segment, so that those that were begun together do not all end
 /// together. Drawn here from what tells this segment from every other: a restart finds the same.
-std::int64_t jitterOf(const LogCore& core, const Segment& segment, std::int64_t segmentMs) {
-    const auto below = std::min(core.config.segmentJitterMs, segmentMs);
+std::int64_t jitterOf(const LogCore& core, const Segment& segment) {
+    const auto below = jitterLimitMs(core.config);
     if (below <= 0)
         return 0;
     std::uint64_t value = 0xcbf29ce484222325U;
@@ -136,16 +137,13 @@ bool LogCore::mustRoll(std::uint64_t bytes, Offset last, WallMs maxTimestamp, Wa
     auto& segment = active();
     if (segment.size == 0)
         return last - segment.base > std::numeric_limits<std::int32_t>::max();
-    if (segment.size + bytes > static_cast<std::uint64_t>(config.segmentBytes) ||
-        last - segment.base > std::numeric_limits<std::int32_t>::max())
+    if (rollsBySize(config, segment.size, bytes) || last - segment.base > std::numeric_limits<std::int32_t>::max())
         return true;
     const bool byRecords = segment.firstTimestamp.value_or(-1) >= 0 && maxTimestamp >= 0;
     const auto& clock = context.scheduler.dataClock();
     const auto waited = byRecords ? clock.aged(maxTimestamp) - clock.aged(*segment.firstTimestamp)
                                   : now - clock.aged(segment.createdMs);
-    // With a limit on how long a record stays uncompacted, the segment that holds it must close in time.
-    const auto segmentMs = config.compact && config.maxCompactionLagMs > 0 ? std::min(config.segmentMs, config.maxCompactionLagMs) : config.segmentMs;
-    if (waited > segmentMs - jitterOf(*this, segment, segmentMs))
+    if (rollsByAge(config, waited, jitterOf(*this, segment)))
         return true;
     return segment.offsets.entries().size() >= static_cast<std::size_t>(config.segmentIndexBytes / 8) ||
            segment.times.entries().size() + 1 >= static_cast<std::size_t>(config.segmentIndexBytes / 12);

@@ -1,5 +1,6 @@
 // What the lab's clock and "Compact now" ask of the logs.
 #include "embedded-broker/storage/log_manager_impl.h"
+#include "embedded-broker/storage/log_rules.h"
 
 #include <fmt/format.h>
 
@@ -14,10 +15,7 @@ bool canRoll(LogCore& core) {
 
 /// The age at which the first of a log's time limits applies to a segment.
 std::int64_t shortestLimitMs(const LogConfig& config) {
-    std::int64_t limit = config.segmentMs;
-    if (config.deleteOld && config.retentionMs >= 0)
-        limit = std::min(limit, config.retentionMs);
-    return config.compact ? std::min(limit, config.maxCompactionLagMs) : limit;
+    return deletesByAge(config) ? std::min(rollAfterMs(config), config.retentionMs) : rollAfterMs(config);
 }
 
 } // namespace

@@ -1,6 +1,7 @@
 #include "embedded-broker/storage/retention.h"
 
 #include "embedded-broker/base/log.h"
+#include "embedded-broker/storage/log_rules.h"
 
 namespace broker::storage {
 namespace {
@@ -42,16 +43,15 @@ void applyRetention(LogCore& core, WallMs now, std::int64_t producerExpirationMs
         const bool emptyActive = segment.size == 0 && &segment == &core.active();
         if (emptyActive || endOf(core, at) > safe)
             break;
-        const bool tooMuch = core.config.retentionBytes >= 0 &&
-                             total >= static_cast<std::uint64_t>(core.config.retentionBytes) + segment.size;
+        const bool tooMuch = total >= deletedAtLogBytes(core.config, segment.size);
         bool tooOld = false;
         bool byJump = false;
-        if (!tooMuch && core.config.retentionMs >= 0) {
+        if (!tooMuch && deletesByAge(core.config)) {
             if (!core.loadIndex(segment))
                 break;
             const WallMs newest = segment.newestMs();
-            tooOld = now - clock.aged(newest) > core.config.retentionMs;
-            byJump = now - newest <= core.config.retentionMs;
+            tooOld = now >= expiresAtMs(core.config, clock.aged(newest));
+            byJump = now < expiresAtMs(core.config, newest);
         }
         if (!tooMuch && !tooOld)
             break;
