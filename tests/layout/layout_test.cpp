@@ -129,13 +129,13 @@ QString refusal(const QString& from, const QString& to) {
                 {u"models/protobuf"_s, {u"embedded-broker/security"_s}}, // for Base64
                 {u"models/serdes"_qs, {u"embedded-broker/protocol"_qs}},
                 {u"models/backup"_s, {u"embedded-broker/protocol"_s}},
-                {u"models/topics"_qs, {u"embedded-broker/settings"_qs}},
+                {u"models/topics"_qs, {u"embedded-broker/settings"_qs, u"embedded-broker/storage"_s}},
                 {u"models/state"_s, {u"embedded-broker/settings"_s}},
                 {u"models/localcluster"_qs, {u"embedded-broker/cluster"_qs, u"embedded-broker/inspect"_s}},
                 {u"models/lab"_s, {u"embedded-broker/cluster"_s, u"embedded-broker/faults"_s}}};
             return doors.value(from).contains(to)
                        ? QString()
-                       : u"of the broker, models/ may use base; wire: protocol, security; protobuf: security; serdes and backup: protocol; topics and state: settings; localcluster: cluster, inspect; lab: cluster, faults"_qs;
+                       : u"of the broker, models/ may use base; wire: protocol, security; protobuf: security; serdes and backup: protocol; topics: settings, storage; state: settings; localcluster: cluster, inspect; lab: cluster, faults"_qs;
         }
         return u"models/ never includes ui/ or app/"_qs;
     }
