@@ -53,6 +53,8 @@ bool needsDiagnosis(const Hearing& hearing, const GroupRecord& record) {
     const qint64 unsettledAtMs = std::max(record.membersChangedMs, record.disturbedMs);
     const bool isUnsettled = unsettledAtMs > record.resumedMs && record.nowMs - unsettledAtMs < kUnsettledMs;
     return std::ranges::any_of(record.partitions, [&](const Progress& progress) {
+        if (progress.lag == 0)
+            return false;
         const timeline::Log* log = hearing.timeline.logOf(progress.partition);
         if (log == nullptr)
             return progress.lag > 0;

@@ -20,7 +20,7 @@ bool hasUndatedBacklog(const MetricsStore& store, const SeriesKey& others, const
     });
 }
 
-double newestOfOthers(const MetricsStore& store, const SeriesKey& others, const QList<SeriesKey>& shown) {
+double newestInMemory(const MetricsStore& store, const SeriesKey& others, const QList<SeriesKey>& shown) {
     if (others.quantity == Quantity::TimeBehind && hasUndatedBacklog(store, others, shown))
         return kGap;
     double all = kGap;
@@ -110,6 +110,7 @@ void PastView::take(const PastView& other) {
     m_isPastOfLiveStore = other.m_isPastOfLiveStore;
     m_pastReadAtMs = other.m_pastReadAtMs;
     m_recentOthers.clear();
+    m_newestOthers.clear();
     m_outside->copyResult(*other.m_outside);
     m_outsideKeys = other.m_outsideKeys;
     m_isOnlyOutside = other.m_isOnlyOutside;
@@ -168,10 +169,18 @@ QString PastView::outsideNote(const QList<SeriesKey>& keys, qint64 fromMs, qint6
     return traces.missing.isEmpty() ? note : tr("%1 They may be incomplete because %2.").arg(note, traces.missing);
 }
 
+double PastView::newestOfOthers(const SeriesKey& key) const {
+    constexpr qint64 kValidMs = 5000; // Values also go out of date while nothing arrives.
+    NewestOthers& known = m_newestOthers[key];
+    if (known.revision != m_store->revision() || known.validity.hasExpired())
+        known = {m_store->revision(), QDeadlineTimer(kValidMs), newestInMemory(*m_store, key, m_keys)};
+    return known.value;
+}
+
 double PastView::newest(const SeriesKey& key) const {
     constexpr qint64 kCurrentMs = 30'000;
     if (!m_isOnlyOutside)
-        return isOthersKey(key) ? newestOfOthers(*m_store, key, m_keys) : m_store->newest(key);
+        return isOthersKey(key) ? newestOfOthers(key) : m_store->newest(key);
     const auto& traces = m_outside->traces();
     const bool isCurrent = QDateTime::currentMSecsSinceEpoch() - traces.grid.toMs <= traces.grid.stepMs + kCurrentMs;
     return isCurrent ? traces.valueAt(key.entity, traces.grid.toMs) : kGap;
@@ -181,6 +190,7 @@ void PastView::want(const QList<SeriesKey>& keys, qint64 fromMs, qint64 toMs, in
     if (keys != m_keys) {
         m_keys = keys;
         m_recentOthers.clear();
+        m_newestOthers.clear();
     }
     auto named = keys;
     // Traces are named by their entities alone, so they can stand for only one kind of key.
@@ -253,13 +263,11 @@ Pieces PastView::othersOf(const SeriesKey& key, qint64 fromMs, qint64 toMs, qint
     const bool usesPast = m_past.pieces.contains(key) && std::ranges::is_permutation(m_keys, m_pastKeys) &&
                           fromMs < m_store->handoverMs(MetricsStore::kRereadMs);
     const qint64 seamMs = usesPast ? std::max(fromMs, m_past.toMs) : fromMs;
-    RecentOthers recent = m_recentOthers.value(key);
-    if (recent.revision != m_store->revision() || recent.fromMs != seamMs || recent.toMs != toMs ||
-        recent.stepMs != stepMs) {
-        recent = {m_store->revision(), seamMs, toMs, stepMs,
-                  othersInMemory(*m_store, key, m_keys, seamMs, toMs, stepMs)};
+    RecentOthers recent = m_recentOthers.value({key, stepMs});
+    if (recent.revision != m_store->revision() || recent.fromMs != seamMs || recent.toMs != toMs) {
+        recent = {m_store->revision(), seamMs, toMs, othersInMemory(*m_store, key, m_keys, seamMs, toMs, stepMs)};
         if (toMs - fromMs > stepMs) // The one column under the pointer must not push out the whole line.
-            m_recentOthers.insert(key, recent);
+            m_recentOthers.insert({key, stepMs}, recent);
     }
     return joined(m_past.pieces.value(key), seamMs, recent.pieces, fromMs, toMs);
 }

@@ -55,10 +55,16 @@ private:
         quint64 revision = 0;
         qint64 fromMs = 0;
         qint64 toMs = 0;
-        qint64 stepMs = 0;
         Pieces pieces;
     };
+    /// The newest value of an othersKey(), which takes a pass over all series.
+    struct NewestOthers {
+        quint64 revision = 0;
+        QDeadlineTimer validity;
+        double value = kGap;
+    };
 
+    [[nodiscard]] double newestOfOthers(const SeriesKey& key) const;
     [[nodiscard]] bool lacks(qint64 fromMs, qint64 toMs, qint64 stepMs) const;
     void load(qint64 fromMs, qint64 toMs, qint64 stepMs);
     /// The pieces from disk and from memory that reach into the period. `stepMs` matters only for an othersKey().
@@ -79,7 +85,8 @@ private:
     QList<SeriesKey> m_pastKeys;      ///< Those that `m_past` was read for.
     bool m_isPastOfLiveStore = false; ///< Whether the store had begun to measure when `m_past` was read.
     qint64 m_pastReadAtMs = 0;        ///< The store's newest time then.
-    mutable QHash<SeriesKey, RecentOthers> m_recentOthers;
+    mutable QHash<std::pair<SeriesKey, qint64>, RecentOthers> m_recentOthers; ///< By key and step.
+    mutable QHash<SeriesKey, NewestOthers> m_newestOthers;
     bool m_loading = false;
     quint64 m_request = 0;
     Error m_problem;

@@ -9,6 +9,10 @@ namespace models::series {
 namespace {
 
 constexpr qint64 kRankingsPerSpan = 60;
+/// The history is read again when the start of the period has moved by this part of the span.
+constexpr qint64 kHistoryReadsPerSpan = 10;
+/// What was written during a break is recorded within this time after it.
+constexpr qint64 kBreakRecordedMs = 30'000;
 /// New pieces are counted at least this often, however long the period is.
 constexpr qint64 kRankingAgeMaxMs = 5 * kMinuteMs;
 /// During this time after the start, most keys get their first piece.
@@ -22,6 +26,7 @@ Ranking::Ranking(const MetricsStore* store, QObject* parent)
     , m_store(store) {
     connect(store, &MetricsStore::historyChanged, this, [this] {
         m_asked.revision = 0;
+        m_older.reset();
         ++m_request;
         m_loading = false;
     });
@@ -48,10 +53,16 @@ void Ranking::want(Quantity quantity, Scope scope, qint64 fromMs, qint64 toMs) {
     const bool isSameKind = quantity == m_asked.quantity && scope == m_asked.scope;
     if (isSameKind && (m_loading || isAnswered(question)))
         return;
+    const bool isOlderSettled = m_asked.newestMs - m_store->liveSinceMs() > kBreakRecordedMs;
     m_asked = question;
     ++m_request;
-    m_loading = m_store->history() != nullptr && fromMs < m_store->handoverMs(MetricsStore::kRereadMs);
-    const qint64 seamMs = m_loading ? std::min(toMs, m_store->handoverMs(MetricsStore::kWrittenMs)) : fromMs;
+    const bool needsHistory = m_store->history() != nullptr && fromMs < m_store->handoverMs(MetricsStore::kRereadMs);
+    const qint64 seamMs = needsHistory ? std::min(toMs, m_store->handoverMs(MetricsStore::kWrittenMs)) : fromMs;
+    const bool hasOlder = needsHistory && isSameKind && isOlderSettled && m_older && m_older->toMs == seamMs &&
+                          std::abs(fromMs - m_older->fromMs) <= (toMs - fromMs) / kHistoryReadsPerSpan;
+    if (!hasOlder)
+        m_older.reset();
+    m_loading = needsHistory && !hasOlder;
     QHash<QString, double> recent;
     for (const auto& [key, series] : m_store->allSeries(quantity, scope))
         if (const double weight = weightOf(series.pieces(), quantity, seamMs, toMs); weight > 0)
@@ -61,20 +72,22 @@ void Ranking::want(Quantity quantity, Scope scope, qint64 fromMs, qint64 toMs) {
     if (!m_loading)
         return;
     task::then(m_store->history()->readWeights(m_store->cluster(), quantity, scope, fromMs, seamMs), this,
-               [this, request = m_request, recent](const Result<QHash<QString, double>>& older) {
+               [this, request = m_request, recent, fromMs, seamMs](const Result<QHash<QString, double>>& older) {
                    if (request != m_request)
                        return;
                    m_loading = false;
-                   auto all = older.value_or(QHash<QString, double>()); // The chart's PastView reports a failure.
-                   for (auto it = recent.begin(); it != recent.end(); ++it) {
-                       double& weight = all[it.key()];
-                       weight = isLevel(m_asked.quantity) ? std::max(weight, *it) : weight + *it;
-                   }
-                   rank(all);
+                   if (older) // The chart's PastView reports a failure.
+                       m_older = {fromMs, seamMs, *older};
+                   rank(recent);
                });
 }
 
-void Ranking::rank(const QHash<QString, double>& weights) {
+void Ranking::rank(const QHash<QString, double>& recent) {
+    auto weights = m_older ? m_older->weights : QHash<QString, double>();
+    for (auto it = recent.begin(); it != recent.end(); ++it) {
+        double& weight = weights[it.key()];
+        weight = isLevel(m_asked.quantity) ? std::max(weight, *it) : weight + *it;
+    }
     std::vector<std::pair<double, QString>> order;
     for (auto it = weights.begin(); it != weights.end(); ++it)
         if (*it > 0)

@@ -4,6 +4,7 @@
 #include "models/series/metrics_store.h"
 
 #include <QObject>
+#include <optional>
 
 namespace models::series {
 
@@ -35,11 +36,20 @@ private:
         quint64 revision = 0; ///< It is 0 if nothing has been asked.
     };
 
+    /// What the history said about the part of the period that memory does not have.
+    struct Older {
+        qint64 fromMs = 0;
+        qint64 toMs = 0;
+        QHash<QString, double> weights;
+    };
+
     [[nodiscard]] bool isAnswered(const Question& question) const;
-    void rank(const QHash<QString, double>& weights);
+    /// Adds `m_older` to these weights, and sorts the entities.
+    void rank(const QHash<QString, double>& recent);
 
     const MetricsStore* m_store;
     Question m_asked;
+    std::optional<Older> m_older;
     QStringList m_entities;
     bool m_loading = false;
     quint64 m_request = 0;

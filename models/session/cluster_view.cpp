@@ -240,11 +240,7 @@ BrokersSnapshot ClusterView::brokers(qint64 monotonicNs) {
         for (const auto& observer : quorum.observers)
             if (observer.id == it.key() && isLed)
                 broker.quorumLag = observer.lag;
-        if (const auto* sizes = m_readings.sizes(it.key())) {
-            broker.bytes = 0;
-            for (const auto& size : *sizes)
-                broker.bytes += size.bytes;
-        }
+        broker.bytes = m_readings.bytesOn(it.key()).value_or(broker.bytes);
         byId.insert(it.key(), std::move(broker));
     }
     std::map<int, Rates> led;
@@ -269,7 +265,7 @@ BrokersSnapshot ClusterView::brokers(qint64 monotonicNs) {
         const bool up = broker.state == BrokerState::Up;
         const Rates rates = led.contains(broker.id) ? led[broker.id] : Rates{0, 0};
         broker.messagesPerSecond = up ? orUnknown(rates.messages) : -1;
-        broker.bytesInPerSecond = up && m_readings.sizes(broker.id) != nullptr ? orUnknown(rates.bytes) : -1;
+        broker.bytesInPerSecond = up && m_readings.bytesOn(broker.id) ? orUnknown(rates.bytes) : -1;
         snapshot.brokers.append(broker);
     }
     return snapshot;

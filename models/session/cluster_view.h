@@ -124,14 +124,14 @@ private:
     /// Brings `m_built` up to date.
     void buildTopics(qint64 monotonicNs);
     [[nodiscard]] BuiltTopic buildTopic(const client::TopicState& state, qint64 monotonicNs) const;
-    [[nodiscard]] bool mayRest(const client::TopicPartition& partition, int leader) const;
+    [[nodiscard]] bool mayRest(const Readings::OfPartition& reading, const timeline::Log* log, int leader) const;
     /// Tells the schedule what an answer with offsets shows. Call it before the readings take that answer.
     void scheduleAfterEnds(const QList<client::OffsetResult>& answers, qint64 monotonicNs);
     void scheduleAfterGroup(const Group& group, const Group* before, qint64 nowMs, qint64 monotonicNs);
     /// Fills in what is sure about the partitions' health, and counts those with problems.
     void judgeHealth(Topic& topic, const client::TopicState& state, const Certainty& metadata) const;
-    [[nodiscard]] Rates ratesOf(const client::TopicPartition& key, const Partition& partition,
-                                qint64 monotonicNs) const;
+    [[nodiscard]] Rates ratesOf(const Partition& partition, const Readings::OfPartition& reading,
+                                const timeline::Log* log, qint64 monotonicNs) const;
     /// Fills in the message counts, sizes and rates.
     void measure(BuiltTopic& built, qint64 monotonicNs) const;
     /// Without those that are being added and have not caught up.

@@ -43,12 +43,10 @@ bool ClusterView::isCalm() const {
            std::ranges::all_of(m_metadata.brokers, isUp);
 }
 
-bool ClusterView::mayRest(const client::TopicPartition& partition, int leader) const {
-    const auto* reading = m_readings.offsets(partition);
-    const timeline::Log* log = m_recorder.timeline().logOf(partition);
-    const bool isComplete = reading != nullptr && reading->begin >= 0 && log != nullptr &&
+bool ClusterView::mayRest(const Readings::OfPartition& reading, const timeline::Log* log, int leader) const {
+    const bool isComplete = reading.offsets && reading.offsets->begin >= 0 && log != nullptr &&
                             !std::isnan(currentRate(log->ends, m_recorder.timeline().resumedMs));
-    return isComplete && !reading->wantedNs && m_evidence.statusOf(leader).state == BrokerState::Up;
+    return isComplete && !reading.offsets->wantedNs && m_evidence.statusOf(leader).state == BrokerState::Up;
 }
 
 QHash<int, ClusterView::OffsetQueries> ClusterView::takeOffsetQueries(bool withBegins, qint64 monotonicNs) {
@@ -70,12 +68,12 @@ QHash<int, ClusterView::OffsetQueries> ClusterView::takeOffsetQueries(bool withB
             if (state.leader < 0)
                 continue;
             const client::TopicPartition partition{topic.name, state.partition};
-            if (due == Offsets::None && mayRest(partition, state.leader))
+            const auto& reading = m_readings.of(topic.name).at(state.partition);
+            if (due == Offsets::None && mayRest(reading, m_recorder.timeline().logOf(partition), state.leader))
                 continue;
             auto& queries = byLeader[state.leader];
             queries.latest.append({partition, client::OffsetAt::Latest});
-            const auto* reading = m_readings.offsets(partition);
-            const bool lacksBegin = reading == nullptr || reading->begin < 0;
+            const bool lacksBegin = !reading.offsets || reading.offsets->begin < 0;
             if (due == Offsets::EndsAndBegins || (lacksBegin && m_restMs > 0))
                 queries.earliest.append({partition, client::OffsetAt::Earliest});
             m_readings.noteWanted(partition, monotonicNs);

@@ -100,15 +100,15 @@ void ClusterView::judgeHealth(Topic& topic, const client::TopicState& state, con
     }
 }
 
-ClusterView::Rates ClusterView::ratesOf(const client::TopicPartition& key, const Partition& partition,
-                                        qint64 monotonicNs) const {
+ClusterView::Rates ClusterView::ratesOf(const Partition& partition, const Readings::OfPartition& reading,
+                                        const timeline::Log* log, qint64 monotonicNs) const {
     if (partition.offline()) // Nobody can write to it.
         return {.messages = 0};
-    const timeline::Log* log = m_recorder.timeline().logOf(key);
-    if (log == nullptr || !m_readings.hasFreshEnd(key, monotonicNs))
+    if (log == nullptr || !m_readings.hasFreshEnd(reading, monotonicNs))
         return {};
     Rates rates{.messages = currentRate(log->ends, m_recorder.timeline().resumedMs)};
-    if (m_readings.hasFreshSize(partition.leader, key, monotonicNs) && (rates.messages == 0 || bytesPerWrite(*log) > 0))
+    if (m_readings.hasFreshSize(partition.leader, reading, monotonicNs) &&
+        (rates.messages == 0 || bytesPerWrite(*log) > 0))
         rates.bytes = rates.messages * std::max(0.0, bytesPerWrite(*log));
     return rates;
 }
@@ -120,27 +120,30 @@ void ClusterView::measure(BuiltTopic& built, qint64 monotonicNs) const {
     double byteRate = series::kGap;
     bool lacksOffsets = false;
     bool lacksSize = false;
+    const Readings::OfTopic& readings = m_readings.of(topic.name);
+    const auto logs = m_recorder.timeline().topics.value(topic.name).partitions;
     for (auto& partition : topic.partitions) {
-        const client::TopicPartition key{topic.name, partition.id};
-        if (const auto* reading = m_readings.offsets(key)) {
-            partition.begin = reading->begin;
-            partition.end = reading->end;
+        const Readings::OfPartition& reading = readings.at(partition.id);
+        const timeline::Log* log = partition.id >= 0 && partition.id < logs.size() ? &logs[partition.id] : nullptr;
+        if (reading.offsets) {
+            partition.begin = reading.offsets->begin;
+            partition.end = reading.offsets->end;
         }
         // The leader's replica counts. For an offline partition, any known replica does.
-        const auto* size = m_readings.size(partition.leader, key);
+        const auto* size = reading.sizeOn(partition.leader);
         for (auto id = partition.replicas.cbegin(); size == nullptr && id != partition.replicas.cend(); ++id)
-            size = m_readings.size(*id, key);
+            size = reading.sizeOn(*id);
         if (size != nullptr)
             partition.bytes = size->bytes;
         addCount(topic.messages, partition.messages());
         addCount(topic.bytes, partition.bytes);
         lacksOffsets = lacksOffsets || partition.messages() < 0;
         lacksSize = lacksSize || partition.bytes < 0;
-        built.rates.append(ratesOf(key, partition, monotonicNs));
+        built.rates.append(ratesOf(partition, reading, log, monotonicNs));
         addKnown(rate, built.rates.last().messages);
         addKnown(byteRate, built.rates.last().bytes);
-        built.mayRest = built.mayRest && mayRest(key, partition.leader);
-        built.currentUntilNs = std::min(*built.currentUntilNs, m_readings.freshUntilNs(partition.leader, key));
+        built.mayRest = built.mayRest && mayRest(reading, log, partition.leader);
+        built.currentUntilNs = std::min(*built.currentUntilNs, m_readings.freshUntilNs(partition.leader, reading));
     }
     if (topic.leaderSilent > 0) { // The rate of the other partitions alone would look like a drop in traffic.
         topic.messageCertainty = topic.byteCertainty =

@@ -351,10 +351,12 @@ QHash<int, QList<wire::BacklogQuery>> GroupTracker::takeBacklogQueries(const QSe
         const bool isRunning = !note.description.members.isEmpty() || (note.built && note.built->commitsWithoutMembers);
         for (auto it = note.progress.begin(); it != note.progress.end(); ++it) {
             const auto* reading = readings.offsets(it.key());
+            if (reading == nullptr || it->backlog.position() >= reading->end)
+                continue;
             const bool undated = arrivalOf(timeline.logOf(it.key()), it->backlog.position(), nowMs).wasEarlier;
             // Whether a running group is stalled depends on whether any message waits, so that is always found out.
             const bool isUrgent = isRunning && !it->backlog.holdsMessages();
-            if (const auto query = it->backlog.nextQuery(it.key(), reading ? reading->end : -1, undated, nowMs))
+            if (const auto query = it->backlog.nextQuery(it.key(), reading->end, undated, nowMs))
                 due.push_back({&*it, *query, !isExempt && !isUrgent});
         }
     }

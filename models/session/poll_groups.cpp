@@ -159,7 +159,7 @@ void PollThread::pollStableOffsets() {
     QSet<client::TopicPartition> still;
     const qint64 nowMs = steadyMs();
     for (const auto& group : m_groupsBefore->groups) {
-        if (!m_view.schedule().isGroupDue(group.id, nowMs))
+        if (group.lag == 0 || !m_view.schedule().isGroupDue(group.id, nowMs))
             continue;
         for (const auto& each : group.partitions) {
             if (each.lag <= 0)

@@ -8,8 +8,10 @@
 
 #include <QHash>
 #include <QSet>
+#include <QVarLengthArray>
 #include <cmath>
 #include <optional>
+#include <vector>
 
 namespace models::session {
 
@@ -32,10 +34,26 @@ public:
         std::optional<qint64> wantedNs; ///< Since when a newer end has been asked for in vain.
     };
     struct Size {
+        int broker = -1;
         qint64 bytes = -1;
         qint64 takenNs = 0;
     };
-    using Sizes = QHash<client::TopicPartition, Size>;
+    struct OfPartition {
+        int id = -1;
+        std::optional<Offsets> offsets = {};
+        QVarLengthArray<Size, 3> sizes = {};
+
+        /// Returns null if that broker has reported no replica.
+        [[nodiscard]] const Size* sizeOn(int broker) const;
+    };
+    /// A round visits thousands of partitions, so those of a topic lie together, in the order of their IDs.
+    struct OfTopic {
+        std::vector<OfPartition> partitions;
+
+        /// The result is empty if nothing was read of that partition.
+        [[nodiscard]] const OfPartition& at(int id) const;
+        OfPartition& findOrAdd(int id);
+    };
 
     void setOffsets(const QList<client::OffsetResult>& answers, client::OffsetAt at, qint64 monotonicNs);
     /// Records that the partition's end is due, whether or not its leader can be asked.
@@ -45,16 +63,17 @@ public:
     void keepOnly(const QSet<QString>& topics);
     void forgetOffsets(const QString& topic); ///< it was made anew: nothing of the old one may be compared with it
 
-    /// Null = never read.
+    [[nodiscard]] const OfTopic& of(const QString& topic) const;
+    /// Returns null if the partition's offsets were never read.
     [[nodiscard]] const Offsets* offsets(const client::TopicPartition& partition) const;
-    [[nodiscard]] const Size* size(int broker, const client::TopicPartition& partition) const;
-    [[nodiscard]] const Sizes* sizes(int broker) const;
+    /// The size of all replicas on a broker, if it has reported them.
+    [[nodiscard]] std::optional<qint64> bytesOn(int broker) const;
     /// A rate is known only while its readings are fresh.
-    [[nodiscard]] bool hasFreshEnd(const client::TopicPartition& partition, qint64 monotonicNs) const;
-    [[nodiscard]] bool hasFreshSize(int broker, const client::TopicPartition& partition, qint64 monotonicNs) const;
+    [[nodiscard]] bool hasFreshEnd(const OfPartition& partition, qint64 monotonicNs) const;
+    [[nodiscard]] bool hasFreshSize(int broker, const OfPartition& partition, qint64 monotonicNs) const;
 
     /// Until then, the two answers above stay as they are unless something is read or wanted.
-    [[nodiscard]] qint64 freshUntilNs(int leader, const client::TopicPartition& partition) const;
+    [[nodiscard]] qint64 freshUntilNs(int leader, const OfPartition& partition) const;
     /// When the next end was due, or will be at the latest.
     [[nodiscard]] qint64 dueNs(const Offsets& reading) const;
 
@@ -69,8 +88,8 @@ public:
     [[nodiscard]] qint64 offsetsFreshMs() const { return m_offsetsFreshNs / 1'000'000; }
 
 private:
-    QHash<client::TopicPartition, Offsets> m_offsets;
-    QHash<int, Sizes> m_sizes; ///< by broker
+    QHash<QString, OfTopic> m_topics;
+    QHash<int, qint64> m_bytesByBroker;
     qint64 m_restNs = 0;
     qint64 m_offsetsFreshNs = 3'000'000'000;
     qint64 m_bytesFreshNs = 10'000'000'000;

@@ -166,10 +166,6 @@ void noteUnjudgedGroups(const Round& round, const diagnosis::ProgressJudge& prog
             continue;
         if (group.error || group.lag < 0 || !group.lagCertainty.isUpperBound())
             unreadable.append(uncheckedGroup(group, group.lagFigure()));
-        else if (group.partitionPastEnd() != nullptr)
-            undecided.append(
-                {.subject = group.id,
-                 .reason = Text::tr("an offset of %1 lies beyond the end of its partition").arg(group.id)});
         else if (awaitsCommits(round, group, progress))
             undecided.append(
                 {.subject = group.id, .reason = Text::tr("Samsa has not seen enough commits"), .isAwaited = true});

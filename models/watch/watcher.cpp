@@ -46,13 +46,21 @@ struct Watcher::Private {
         emit owner->changed();
     }
 
+    /// Topics and groups are read in turns, and a round that has read only topics tells little about groups.
+    [[nodiscard]] bool areGroupsDue(const std::shared_ptr<const session::GroupsSnapshot>& groups, qint64 nowMs) const {
+        constexpr qint64 kPauseMaxMs = 10'000;
+        return groups != judgedGroups || std::abs(nowMs - groupsJudgedMs) >= kPauseMaxMs;
+    }
+
     /// These judges follow the timeline, so they run only when it has grown.
     void judgeTimeline(const Round& round) {
         const auto timeline = session->timeline();
         const diagnosis::Hearing hearing{*timeline, round.log, round.nowMs};
         endOrphanedProblems(round);
         const auto topics = session->topics().data;
-        if (const auto groups = session->groups().data) {
+        if (const auto groups = session->groups().data; groups && areGroupsDue(groups, round.nowMs)) {
+            judgedGroups = groups;
+            groupsJudgedMs = round.nowMs;
             progressJudge.judge(hearing, *groups,
                                 [this](const QString& group) { return diagnoser->freshSummary(group); });
             if (topics)
@@ -144,6 +152,8 @@ struct Watcher::Private {
     diagnosis::LossJudge lossJudge;
     diagnosis::SilenceJudge silenceJudge;
     QTimer timer; ///< It starts a round if the session has had no news for a second.
+    std::shared_ptr<const session::GroupsSnapshot> judgedGroups;
+    qint64 groupsJudgedMs = 0;
     qint64 judgedMs = 0;
     qint64 wokeMs = 0;
     bool isJudging = false;

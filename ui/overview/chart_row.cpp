@@ -117,7 +117,17 @@ void ChartRow::chooseLag(bool inMessages) {
     refresh();
 }
 
+void ChartRow::refreshIfOutdated() {
+    if (m_axis->isLive() && m_chosenAtRevision == m_session->metrics()->revision() && !m_choiceValidity.hasExpired())
+        wantPast();
+    else
+        refresh();
+}
+
 void ChartRow::refresh() {
+    constexpr qint64 kValidMs = 5000;
+    m_chosenAtRevision = m_session->metrics()->revision();
+    m_choiceValidity.setRemainingTime(kValidMs);
     refreshTraffic();
     refreshGroups();
     wantPast();

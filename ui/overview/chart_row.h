@@ -6,6 +6,7 @@
 #include "ui/charts/time_axis.h"
 #include "ui/shell/page.h"
 
+#include <QDeadlineTimer>
 #include <QWidget>
 
 class QBoxLayout;
@@ -34,8 +35,10 @@ public:
     /// Charts the groups' lag in messages instead of their time behind.
     void chooseLag(bool inMessages);
     [[nodiscard]] bool showsLagInMessages() const { return m_showsLagInMessages; }
-    /// Chooses the lines again. Once a second is enough.
+    /// Chooses the lines again.
     void refresh();
+    /// Does the same, but only every few seconds while the charts are live and nothing new has been recorded.
+    void refreshIfOutdated();
     /// Where the second chart draws its lines, in the row's coordinates.
     [[nodiscard]] QRect lagPlotRect() const;
     [[nodiscard]] bool isReadingPast() const;
@@ -69,6 +72,8 @@ private:
     ChartCard* m_groups;
     QList<std::pair<QAction*, std::function<bool()>>> m_choices; ///< Each with the test of whether it is taken.
     QStringList m_likelyTopics;
+    quint64 m_chosenAtRevision = 0;
+    QDeadlineTimer m_choiceValidity;
     By m_by = By::Topic;
     bool m_bytes = false;
     bool m_showsLagInMessages = false;

@@ -129,6 +129,7 @@ void OverviewPage::makeCards() {
 void OverviewPage::followCards() {
     connect(m_period, &charts::PeriodChoice::chosen, this, [this] {
         m_place.view[u"period"_s] = m_period->period();
+        m_charts->refresh();
         refreshPast();
         emit locationChanged();
     });
@@ -419,7 +420,7 @@ void OverviewPage::refreshCards(qint64 nowMs) {
 }
 
 void OverviewPage::refreshPast() {
-    m_charts->refresh();
+    m_charts->refreshIfOutdated();
     m_happened->alignWith(m_charts->lagPlotRect().translated(m_charts->pos()));
     const qint64 knownSinceMs = m_watcher->groupsKnownSinceMs();
     const charts::Stretch known{knownSinceMs, m_session->timeline()->resumedMs};
