@@ -20,10 +20,11 @@ bool hasSavedSecrets(const ConnectionProfile& profile) {
     return !profile.secretNames.isEmpty() && profile.place != SecretStorage::Session;
 }
 
-Result<void> forgetAlerts(const operations::Context& context, const QString& id) {
+Result<void> forgetAlertsAndReview(const operations::Context& context, const QString& id) {
     const auto takeAll = [id](store::Connection& connection) -> Result<alerts::StoredAlerts> {
         auto stored = TRY(alerts::readAlerts(connection, id));
         TRY(alerts::deleteAlerts(connection, id));
+        TRY(connection.execute("DELETE FROM review WHERE cluster_key=?", {id}));
         return stored;
     };
     auto* database = TRY(context.backend<store::Database>());
@@ -116,7 +117,7 @@ Result<QString> RemoveConnection::apply(const client::ApprovedPlan&, operations:
     auto* secrets = hasSavedSecrets(profile) ? TRY(context.backend<secrets::SecretClient>()) : nullptr;
     TRY(deleteProfile(*database, id).result());
     QStringList left;
-    if (const auto forgotten = forgetAlerts(context, id); !forgotten)
+    if (const auto forgotten = forgetAlertsAndReview(context, id); !forgotten)
         left.append(
             Text::tr("its alerts or their webhook could not be deleted, because %1").arg(forgotten.error().why));
     if (secrets != nullptr)

@@ -5,6 +5,7 @@
 #include "models/base/certainty.h"
 #include "models/client/access_types.h"
 #include "models/client/admin_types.h"
+#include "models/topics/topic_use.h"
 
 namespace models::review {
 
@@ -32,14 +33,24 @@ struct PartitionLog {
     qint64 bytes = -1;    ///< The size of its largest replica.
 };
 
+/// The old messages at a group's position in a partition.
+struct OldUnread {
+    qint64 timeMs = 0;    ///< The timestamp of the first one.
+    bool isExact = false; ///< If this is false, the message was not read, and may be older.
+    qint64 offsets = 0;
+};
+
 struct GroupFacts {
     client::GroupListing listing = {};
     QList<client::GroupMember> members = {};
     QMap<client::TopicPartition, qint64> commits = {}; ///< The next offset to read.
-    /// When it last committed or had a member, by the coordinator's clock. It is read only for groups without members.
-    qint64 lastActiveMs = -1;
-    /// The timestamp of the message at each commit that has unread messages, where that could be read.
-    QMap<client::TopicPartition, qint64> nextMessageMs = {};
+    /// The partitions in which its next message is older than a limit in consumer_limits.h.
+    QMap<client::TopicPartition, OldUnread> oldUnread = {};
+
+    // These come from the end of __consumer_offsets, which is read for groups that have no members or are far behind.
+    qint64 lastActiveMs = -1;  ///< When it last committed or had a member, by the coordinator's clock.
+    bool isCommitting = false; ///< Whether it keeps committing, as a Flink job does without members.
+    QMap<client::TopicPartition, double> readRates = {}; ///< Offsets a second, where its commits keep advancing.
 };
 
 struct Facts {
@@ -63,6 +74,7 @@ struct Facts {
     Result<QHash<QString, Settings>> topicSettings = notRead();
     /// It has an entry for each partition in `metadata`.
     QHash<client::TopicPartition, PartitionLog> logs = {};
+    QHash<QString, topics::TopicUse> uses = {}; ///< By topic, without formats.
 
     /// Consumer groups, by ID.
     Result<QList<GroupFacts>> groups = notRead();

@@ -1,5 +1,6 @@
 #include "models/review/review.h"
 
+#include "models/changes/cluster_reads.h"
 #include "models/review/text.h"
 
 namespace models::review {
@@ -13,6 +14,8 @@ QList<Gap> hiddenParts(const Facts& facts) {
         gaps.append({{}, Text::tr("some topics"), facts.topicVisibility.reason});
     if (facts.topicSettings && facts.topicSettings->size() < facts.metadata.topics.size())
         gaps.append({{}, Text::tr("some topics' settings"), Text::tr("the cluster did not report them")});
+    if (std::ranges::any_of(facts.logs, [](const PartitionLog& log) { return log.end < 0; }))
+        gaps.append({{}, Text::tr("some partitions' messages"), Text::tr("their offsets could not be read")});
     if (facts.groups && !facts.groupVisibility.isExact())
         gaps.append({{}, Text::tr("some groups"), facts.groupVisibility.reason});
     return gaps;
@@ -52,8 +55,25 @@ const Finding* Review::find(const QString& id) const {
     return found == findings.end() ? nullptr : &*found;
 }
 
+Result<Finding> Review::named(const QString& name) const {
+    if (const auto* finding = find(name))
+        return *finding;
+    QStringList ids;
+    for (const auto& finding : findings)
+        if (finding.kind == name)
+            ids.append(finding.id());
+    if (ids.size() == 1)
+        return *find(ids.first());
+    if (!ids.isEmpty())
+        return fail(ErrorCode::Invalid, name, Text::tr("name one of these findings: %1").arg(changes::someOf(ids)));
+    const auto gap = std::ranges::find(gaps, name.section(u':', 0, 0), &Gap::kind);
+    if (gap != gaps.end() && !name.isEmpty())
+        return fail(ErrorCode::Refused, name, Text::tr("this was not checked, because %1").arg(gap->reason));
+    return fail(ErrorCode::NotFound, name, Text::tr("the review has no such finding; see samsa review"));
+}
+
 Review review(const Facts& facts, const QList<Check>& checks) {
-    Review result{.takenMs = facts.nowMs, .gaps = hiddenParts(facts)};
+    Review result{.takenMs = facts.nowMs, .clusterId = facts.metadata.clusterId, .gaps = hiddenParts(facts)};
     for (const auto& check : checks)
         runCheck(check, facts, result);
     std::ranges::stable_sort(result.findings, [](const Finding& first, const Finding& second) {

@@ -15,6 +15,7 @@ struct Gap {
 
 struct Review {
     qint64 takenMs = 0;
+    QString clusterId = {};
     QList<Finding> findings = {}; ///< The most severe come first. Accepted ones are included.
     QStringList checked = {};     ///< The titles of the checks that ran.
     QList<Gap> gaps = {};
@@ -23,6 +24,8 @@ struct Review {
     [[nodiscard]] int openCount(Severity severity) const;
     /// Returns null if no finding has this ID.
     [[nodiscard]] const Finding* find(const QString& id) const;
+    /// Like find(), but a kind also names its only finding. The error says which IDs there are.
+    [[nodiscard]] Result<Finding> named(const QString& name) const;
 };
 
 Review review(const Facts& facts, const QList<Check>& checks = allChecks());

@@ -27,6 +27,24 @@ Result<Review> record(store::Database& database, const QString& cluster, Review 
 /// By cluster. One that was never reviewed is missing.
 Result<QHash<QString, Summary>> summaries(store::Database& database);
 
+/// What a user has accepted. It covers a finding that is no more severe, and has no other subjects.
+struct Acceptance {
+    Severity severity = Severity::Minor;
+    QStringList subjects = {};
+    QString reason = {};
+    qint64 timeMs = 0;
+    [[nodiscard]] bool covers(Severity found, const QStringList& foundSubjects) const;
+};
+/// By the IDs of their findings.
+Result<QHash<QString, Acceptance>> acceptances(store::Database& database, const QString& cluster);
+/// Without an acceptance, it deletes the stored one.
+Result<void> storeAcceptance(store::Database& database, const QString& cluster, const QString& id,
+                             const std::optional<Acceptance>& acceptance);
+/// The findings of the last review, with only their IDs, severities, subjects and dates.
+Result<Review> lastReview(store::Database& database, const QString& cluster);
+/// What accepting a finding of this review would store. Invalid if the reason is empty.
+Result<Acceptance> acceptanceOf(const Review& review, const QString& id, const QString& reason);
+
 /// Accepts a finding of a recorded review until it gains a subject or becomes more severe, and returns the review as it
 /// then is. Invalid if the reason is empty.
 Result<Review> accept(store::Database& database, const QString& cluster, Review review, const QString& id,

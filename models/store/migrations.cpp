@@ -286,6 +286,29 @@ const QList<Migration>& migrations() {
             ALTER TABLE alert_event ADD COLUMN data TEXT NOT NULL DEFAULT '';
             UPDATE alert_event SET pattern = subject WHERE pattern = '';
         )sql"},
+        {18, R"sql(
+            -- The last review of each cluster. A severity is 0 for minor, 1 for moderate and 2 for severe, and subjects
+            -- are a JSON array.
+            CREATE TABLE review (
+                cluster_key TEXT NOT NULL PRIMARY KEY, cluster_id TEXT NOT NULL, taken_ms INTEGER NOT NULL,
+                is_complete INTEGER NOT NULL
+            ) STRICT;
+            -- A finding that is not current could not be checked in the last review, and is kept for its date.
+            CREATE TABLE review_finding (
+                cluster_key TEXT NOT NULL, kind TEXT NOT NULL, key TEXT NOT NULL, severity INTEGER NOT NULL,
+                subjects TEXT NOT NULL, found_ms INTEGER NOT NULL, is_current INTEGER NOT NULL,
+                PRIMARY KEY (cluster_key, kind, key)
+            ) STRICT;
+            CREATE TABLE review_acceptance (
+                cluster_key TEXT NOT NULL, finding TEXT NOT NULL, severity INTEGER NOT NULL, subjects TEXT NOT NULL,
+                reason TEXT NOT NULL, accepted_ms INTEGER NOT NULL,
+                PRIMARY KEY (cluster_key, finding)
+            ) STRICT;
+            CREATE TRIGGER forget_review AFTER DELETE ON review BEGIN
+                DELETE FROM review_finding WHERE cluster_key = old.cluster_key;
+                DELETE FROM review_acceptance WHERE cluster_key = old.cluster_key;
+            END;
+        )sql"},
     };
     return all;
 }

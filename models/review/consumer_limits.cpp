@@ -1,0 +1,36 @@
+#include "models/review/consumer_limits.h"
+
+namespace models::review {
+
+using namespace Qt::StringLiterals;
+
+RetentionLimits retentionOf(const Facts& facts, const QString& topic) {
+    const auto* settings = facts.settingsOf(topic);
+    if (settings == nullptr || !settings->text(u"cleanup.policy"_s).contains(u"delete"))
+        return {};
+    const auto limit = [settings](const QString& name) {
+        return std::max<qint64>(-1, settings->number(name).value_or(-1));
+    };
+    return {limit(u"retention.ms"_s), limit(u"retention.bytes"_s)};
+}
+
+qint64 riskyShareOf(qint64 limit) {
+    return limit < 0 ? -1 : limit / 4 * 3;
+}
+
+qint64 unreadBytes(const PartitionLog& log, qint64 offset) {
+    if (log.bytes < 0 || log.start < 0 || log.end <= log.start)
+        return -1;
+    const qint64 unread = log.end - std::clamp(offset, log.start, log.end);
+    return static_cast<qint64>(static_cast<double>(log.bytes) * static_cast<double>(unread) /
+                               static_cast<double>(log.end - log.start));
+}
+
+bool nearsSizeLimit(const Facts& facts, const GroupFacts& group) {
+    return std::any_of(group.commits.keyValueBegin(), group.commits.keyValueEnd(), [&facts](const auto& commit) {
+        const qint64 risky = riskyShareOf(retentionOf(facts, commit.first.topic).bytes);
+        return risky >= 0 && unreadBytes(facts.logs.value(commit.first), commit.second) > risky;
+    });
+}
+
+} // namespace models::review

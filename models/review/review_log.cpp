@@ -1,0 +1,195 @@
+#include "models/review/review_log.h"
+
+#include "models/review/text.h"
+#include "models/store/database.h"
+
+#include <QDateTime>
+#include <QJsonArray>
+#include <QJsonDocument>
+
+namespace models::review {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+QString storedSubjects(const QStringList& subjects) {
+    return QString::fromUtf8(QJsonDocument(QJsonArray::fromStringList(subjects)).toJson(QJsonDocument::Compact));
+}
+
+QStringList subjectsIn(const QVariant& stored) {
+    return QJsonDocument::fromJson(stored.toString().toUtf8()).toVariant().toStringList();
+}
+
+Severity severityIn(const QVariant& stored) {
+    return static_cast<Severity>(std::clamp(stored.toInt(), 0, static_cast<int>(Severity::Severe)));
+}
+
+/// SQLite stores a null string as NULL.
+QString notNull(const QString& text) {
+    return text.isNull() ? u""_s : text;
+}
+
+Result<QHash<QString, Acceptance>> readAcceptances(store::Connection& connection, const QString& cluster) {
+    const auto rows = TRY(connection.query(
+        "SELECT finding, severity, subjects, reason, accepted_ms FROM review_acceptance WHERE cluster_key=?",
+        {cluster}));
+    QHash<QString, Acceptance> all;
+    for (const auto& row : rows)
+        all.insert(row[0].toString(), {severityIn(row[1]), subjectsIn(row[2]), row[3].toString(), row[4].toLongLong()});
+    return all;
+}
+
+Result<QList<Finding>> readStoredFindings(store::Connection& connection, const QString& cluster, bool onlyCurrent) {
+    const auto rows = TRY(connection.query(
+        "SELECT kind, key, severity, subjects, found_ms FROM review_finding WHERE cluster_key=? AND is_current>=?",
+        {cluster, onlyCurrent}));
+    QList<Finding> all;
+    for (const auto& row : rows)
+        all.append(Finding{.kind = row[0].toString(),
+                           .key = row[1].toString(),
+                           .severity = severityIn(row[2]),
+                           .subjects = subjectsIn(row[3]),
+                           .foundMs = row[4].toLongLong()});
+    return all;
+}
+
+Result<Review> withAcceptances(store::Connection& connection, const QString& cluster, Review review) {
+    const auto all = TRY(readAcceptances(connection, cluster));
+    for (auto& finding : review.findings) {
+        const auto found = all.constFind(finding.id());
+        const bool holds = found != all.cend() && found->covers(finding.severity, finding.subjects);
+        finding.acceptedFor = holds ? found->reason : QString();
+        finding.acceptedMs = holds ? found->timeMs : 0;
+    }
+    return review;
+}
+
+Result<Review> readLastReview(store::Connection& connection, const QString& cluster) {
+    Review review;
+    review.findings = TRY(readStoredFindings(connection, cluster, true));
+    return withAcceptances(connection, cluster, review);
+}
+
+/// Whether the review could have missed a finding of this kind.
+bool mayHaveMissed(const Review& review, const QString& kind) {
+    return std::ranges::any_of(review.gaps, [&kind](const Gap& gap) { return gap.kind.isEmpty() || gap.kind == kind; });
+}
+
+/// Replaces the stored findings, and gives those of the review their dates.
+Result<void> writeFindings(store::Connection& connection, const QString& cluster, Review& review) {
+    QHash<QString, Finding> earlier;
+    for (const auto stored = TRY(readStoredFindings(connection, cluster, false)); const auto& finding : stored)
+        earlier.insert(finding.id(), finding);
+    QList<store::Row> rows;
+    const auto add = [&](const Finding& finding, bool isCurrent) {
+        rows.append({cluster, finding.kind, notNull(finding.key), static_cast<int>(finding.severity),
+                     storedSubjects(finding.subjects), finding.foundMs, isCurrent});
+    };
+    for (auto& finding : review.findings) {
+        const qint64 foundMs = earlier.take(finding.id()).foundMs;
+        finding.foundMs = foundMs > 0 ? foundMs : review.takenMs;
+        add(finding, true);
+    }
+    for (const auto& finding : std::as_const(earlier))
+        if (mayHaveMissed(review, finding.kind))
+            add(finding, false);
+    TRY(connection.execute("DELETE FROM review_finding WHERE cluster_key=?", {cluster}));
+    return connection.executeEach("INSERT OR REPLACE INTO review_finding(cluster_key, kind, key, severity, subjects, "
+                                  "found_ms, is_current) VALUES(?,?,?,?,?,?,?)",
+                                  rows);
+}
+
+Result<void> writeReview(store::Connection& connection, const QString& cluster, Review& review) {
+    // Nothing that was accepted carries over to another cluster under the same name or address.
+    TRY(connection.execute("DELETE FROM review WHERE cluster_key=?1 AND cluster_id NOT IN ('', ?2) AND ?2<>''",
+                           {cluster, notNull(review.clusterId)}));
+    TRY(connection.execute("INSERT INTO review(cluster_key, cluster_id, taken_ms, is_complete) VALUES(?1,?2,?3,?4) "
+                           "ON CONFLICT(cluster_key) DO UPDATE SET cluster_id=?2, taken_ms=?3, is_complete=?4",
+                           {cluster, notNull(review.clusterId), review.takenMs, review.gaps.isEmpty()}));
+    return writeFindings(connection, cluster, review);
+}
+
+Result<Review> refreshed(store::Database& database, const QString& cluster, Review review) {
+    const auto read = [&](store::Connection& connection) {
+        return withAcceptances(connection, cluster, std::move(review));
+    };
+    return database.run<Review>(read).result();
+}
+
+} // namespace
+
+bool Acceptance::covers(Severity found, const QStringList& foundSubjects) const {
+    const QSet<QString> known(subjects.cbegin(), subjects.cend());
+    return found <= severity &&
+           std::ranges::all_of(foundSubjects, [&known](const QString& subject) { return known.contains(subject); });
+}
+
+Result<Review> record(store::Database& database, const QString& cluster, Review review) {
+    const auto write = [&](store::Connection& connection) { return writeReview(connection, cluster, review); };
+    TRY(database.run<void>([&](store::Connection& connection) { return connection.transaction(write); }).result());
+    return refreshed(database, cluster, std::move(review));
+}
+
+Result<QHash<QString, Summary>> summaries(store::Database& database) {
+    const auto read = [](store::Connection& connection) -> Result<QHash<QString, Summary>> {
+        const auto rows = TRY(connection.query("SELECT cluster_key, taken_ms, is_complete FROM review"));
+        QHash<QString, Summary> all;
+        for (const auto& row : rows) {
+            const auto last = TRY(readLastReview(connection, row[0].toString()));
+            all.insert(row[0].toString(),
+                       {.takenMs = row[1].toLongLong(),
+                        .severe = last.openCount(Severity::Severe),
+                        .moderate = last.openCount(Severity::Moderate),
+                        .minor = last.openCount(Severity::Minor),
+                        .accepted = static_cast<int>(std::ranges::count_if(last.findings, &Finding::isAccepted)),
+                        .isComplete = row[2].toBool()});
+        }
+        return all;
+    };
+    return database.run<QHash<QString, Summary>>(read).result();
+}
+
+Result<QHash<QString, Acceptance>> acceptances(store::Database& database, const QString& cluster) {
+    const auto read = [&cluster](store::Connection& connection) { return readAcceptances(connection, cluster); };
+    return database.run<QHash<QString, Acceptance>>(read).result();
+}
+
+Result<void> storeAcceptance(store::Database& database, const QString& cluster, const QString& id,
+                             const std::optional<Acceptance>& acceptance) {
+    const auto write = [&](store::Connection& connection) {
+        if (!acceptance)
+            return connection.execute("DELETE FROM review_acceptance WHERE cluster_key=? AND finding=?", {cluster, id});
+        return connection.execute("INSERT OR REPLACE INTO review_acceptance(cluster_key, finding, severity, subjects, "
+                                  "reason, accepted_ms) VALUES(?,?,?,?,?,?)",
+                                  {cluster, id, static_cast<int>(acceptance->severity),
+                                   storedSubjects(acceptance->subjects), acceptance->reason, acceptance->timeMs});
+    };
+    return database.run<void>(write).result();
+}
+
+Result<Review> lastReview(store::Database& database, const QString& cluster) {
+    const auto read = [&cluster](store::Connection& connection) { return readLastReview(connection, cluster); };
+    return database.run<Review>(read).result();
+}
+
+Result<Acceptance> acceptanceOf(const Review& review, const QString& id, const QString& reason) {
+    const auto finding = TRY(review.named(id));
+    if (reason.trimmed().isEmpty())
+        return fail(ErrorCode::Invalid, id, Text::tr("give the reason why this finding is acceptable"));
+    return Acceptance{finding.severity, finding.subjects, reason.trimmed(), QDateTime::currentMSecsSinceEpoch()};
+}
+
+Result<Review> accept(store::Database& database, const QString& cluster, Review review, const QString& id,
+                      const QString& reason) {
+    const auto acceptance = TRY(acceptanceOf(review, id, reason));
+    TRY(storeAcceptance(database, cluster, id, acceptance));
+    return refreshed(database, cluster, std::move(review));
+}
+
+Result<Review> reopen(store::Database& database, const QString& cluster, Review review, const QString& id) {
+    TRY(storeAcceptance(database, cluster, id, std::nullopt));
+    return refreshed(database, cluster, std::move(review));
+}
+
+} // namespace models::review
