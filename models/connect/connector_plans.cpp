@@ -1,6 +1,7 @@
 #include "models/connect/connector_plans.h"
 
 #include "models/changes/batch_change.h"
+#include "models/changes/name_patterns.h"
 #include "models/client/route_settings.h"
 #include "models/connect/config_text.h"
 #include "models/connect/responses.h"
@@ -159,7 +160,8 @@ Parameter connectParameter() {
 
 Parameter connectorParameter(bool repeated) {
     return {.name = u"connector"_s,
-            .help = repeated ? Text::tr("The names of the connectors.") : Text::tr("The name of the connector."),
+            .help = repeated ? Text::tr("The names of the connectors, or patterns such as 'test-*'.")
+                             : Text::tr("The name of the connector."),
             .positional = true,
             .required = true,
             .repeated = repeated,
@@ -168,11 +170,18 @@ Parameter connectorParameter(bool repeated) {
 
 operations::MakeChange forEachConnector(operations::Change (*make)(const QString&, const QString&,
                                                                    const operations::Arguments&)) {
-    return [make](const operations::Arguments& arguments, operations::Context&) -> Result<operations::Change> {
-        QStringList names = arguments.texts(u"connector"_s);
-        names.removeDuplicates();
+    return [make](const operations::Arguments& arguments, operations::Context& context) -> Result<operations::Change> {
+        const auto list = [&]() -> Result<QStringList> {
+            auto* client = TRY(clientOf(context, arguments.text(u"connect"_s)));
+            const auto connectors = TRY(client->connectors());
+            QStringList all;
+            for (const auto& connector : connectors)
+                all.append(connector.name);
+            return all;
+        };
+        const auto names = TRY(changes::expandPatterns(arguments.texts(u"connector"_s), list));
         QList<operations::Change> all;
-        for (const auto& name : std::as_const(names))
+        for (const auto& name : names)
             all.append(make(arguments.text(u"connect"_s), name, arguments));
         return changes::makeBatch(all);
     };

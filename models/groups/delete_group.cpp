@@ -3,6 +3,7 @@
 #include "models/base/format.h"
 #include "models/changes/batch_change.h"
 #include "models/changes/cluster_reads.h"
+#include "models/changes/name_patterns.h"
 #include "models/groups/create_group.h"
 #include "models/groups/offset_plans.h"
 #include "models/groups/recent_commits.h"
@@ -133,17 +134,17 @@ void declareDeleteGroup(operations::Registry& registry) {
         .title = Text::tr("Delete groups"),
         .description = Text::tr("Deletes groups that have no members, with their offsets. Undo restores the offsets."),
         .parameters = {{.name = u"group"_s,
-                        .help = Text::tr("The groups to delete."),
+                        .help = Text::tr("The groups to delete, or patterns such as 'test-*'."),
                         .positional = true,
                         .required = true,
                         .repeated = true,
                         .completion = operations::Parameter::Names::Groups}},
         .examples = {{u"billing"_s}},
-        .change = [](const operations::Arguments& arguments, operations::Context&) -> Result<operations::Change> {
-            QStringList names = arguments.texts(u"group"_s);
-            names.removeDuplicates();
+        .change = [](const operations::Arguments& arguments,
+                     operations::Context& context) -> Result<operations::Change> {
+            const auto names = TRY(changes::groupsNamed(context, arguments.texts(u"group"_s)));
             QList<operations::Change> all;
-            for (const auto& name : std::as_const(names))
+            for (const auto& name : names)
                 all.append(DeleteGroup{name});
             return changes::makeBatch(all);
         },

@@ -1,6 +1,7 @@
 // Evens out the bytes that the brokers hold.
 #include "models/base/format.h"
 #include "models/changes/cluster_reads.h"
+#include "models/changes/name_patterns.h"
 #include "models/maintenance/broker_report.h"
 #include "models/maintenance/cluster_lookup.h"
 #include "models/maintenance/move_partitions.h"
@@ -218,11 +219,12 @@ void declareBalancePartitions(Registry& registry) {
                                       .defaultValue = u"10"_s,
                                       .label = Text::tr("Tolerance")}}),
          .examples = {QStringList(), {u"--topic"_s, u"orders"_s, u"--tolerance"_s, u"5"_s}},
-         .change = [](const Arguments& arguments, Context&) -> Result<Change> {
+         .change = [](const Arguments& arguments, Context& context) -> Result<Change> {
              const int tolerance = arguments.integer(u"tolerance"_s);
              if (tolerance < 1 || tolerance > 100)
                  return fail(ErrorCode::Invalid, {}, Text::tr("The tolerance must be between 1 and 100 percent."));
-             return BalancePartitions{arguments.texts(u"topic"_s), tolerance, TRY(withThrottle({}, arguments))};
+             const auto topics = TRY(changes::topicsNamed(context, arguments.texts(u"topic"_s)));
+             return BalancePartitions{topics, tolerance, TRY(withThrottle({}, arguments))};
          }});
 }
 

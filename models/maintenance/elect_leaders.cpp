@@ -1,6 +1,7 @@
 #include "models/maintenance/elect_leaders.h"
 
 #include "models/changes/cluster_reads.h"
+#include "models/changes/name_patterns.h"
 #include "models/maintenance/cluster_lookup.h"
 #include "models/maintenance/partition_text.h"
 #include "models/maintenance/text.h"
@@ -30,7 +31,7 @@ int electedFor(const client::PartitionState& state, bool unclean, const client::
 
 Result<Change> electionFromArguments(const Arguments& arguments, Context& context) {
     ElectLeaders change{arguments.flag(u"unclean"_s), TRY(parsePartitions(arguments.texts(u"partition"_s)))};
-    const QStringList topics = arguments.texts(u"topic"_s);
+    const QStringList topics = TRY(changes::topicsNamed(context, arguments.texts(u"topic"_s)));
     const auto metadata = TRY(changes::metadataOf(context));
     TRY(requireTopics(metadata, topics, Text::tr("Elect leaders")));
     for (const auto& topic : metadata.topics)

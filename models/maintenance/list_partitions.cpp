@@ -1,5 +1,6 @@
 // Lists partitions with their state, and says why one is not healthy.
 #include "models/changes/cluster_reads.h"
+#include "models/changes/name_patterns.h"
 #include "models/maintenance/cells.h"
 #include "models/maintenance/cluster_lookup.h"
 #include "models/maintenance/placement.h"
@@ -102,7 +103,7 @@ PlainTable partitionColumns() {
 Result<Answer> listPartitions(const Arguments& arguments, Context& context) {
     auto* cluster = TRY(maintenanceOf(context));
     auto metadata = TRY(changes::metadataOf(context));
-    const QStringList wanted = arguments.texts(u"topic"_s);
+    const QStringList wanted = TRY(changes::topicsNamed(context, arguments.texts(u"topic"_s)));
     TRY(requireTopics(metadata, wanted, Text::tr("list partitions")));
     const auto report = reportBrokers(*cluster, metadata);
     const int broker = arguments.integer(u"broker"_s);

@@ -2,6 +2,7 @@
 #include "models/maintenance/move_partitions.h"
 
 #include "models/changes/cluster_reads.h"
+#include "models/changes/name_patterns.h"
 #include "models/maintenance/cluster_lookup.h"
 #include "models/maintenance/partition_text.h"
 #include "models/maintenance/placement.h"
@@ -19,8 +20,9 @@ using namespace operations;
 namespace {
 
 MakeChange moveTowards(MovePartitions::Goal goal, const QString& valueName) {
-    return [goal, valueName](const Arguments& arguments, Context&) -> Result<Change> {
-        return Change(TRY(withThrottle({goal, arguments.integer(valueName), arguments.texts(u"topic"_s)}, arguments)));
+    return [goal, valueName](const Arguments& arguments, Context& context) -> Result<Change> {
+        const auto topics = TRY(changes::topicsNamed(context, arguments.texts(u"topic"_s)));
+        return Change(TRY(withThrottle({goal, arguments.integer(valueName), topics}, arguments)));
     };
 }
 

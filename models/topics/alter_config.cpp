@@ -4,6 +4,7 @@
 #include "models/base/language.h"
 #include "models/changes/batch_change.h"
 #include "models/changes/cluster_reads.h"
+#include "models/changes/name_patterns.h"
 #include "models/client/config_scope.h"
 #include "models/operations/shell_text.h"
 #include "models/providers/provider_admin.h"
@@ -164,13 +165,15 @@ QString headlineOf(const operations::Plan& plan, const QList<SettingTransition>&
                      .arg(only.name, plan.target, settingShown(only.name, *only.after));
 }
 
-Result<QList<client::ConfigResource>> resourcesIn(const operations::Arguments& arguments, ResourceKind kind) {
+Result<QList<client::ConfigResource>> resourcesIn(const operations::Arguments& arguments, ResourceKind kind,
+                                                  operations::Context& context) {
     const QString text = arguments.text(nounOf(kind));
     if (kind == ResourceKind::Broker)
         return QList<client::ConfigResource>{TRY(parseBroker(text))};
     // The name of a group may contain commas.
-    auto names = kind == ResourceKind::Topic ? text.split(u',') : QStringList{text};
-    names.removeDuplicates();
+    QStringList names{text};
+    if (kind == ResourceKind::Topic)
+        names = TRY(changes::topicsNamed(context, text.split(u',')));
     QList<client::ConfigResource> resources;
     for (const auto& name : std::as_const(names)) {
         if (name.isEmpty())
@@ -182,7 +185,7 @@ Result<QList<client::ConfigResource>> resourcesIn(const operations::Arguments& a
 
 Result<operations::Change> makeSetConfig(ResourceKind kind, const operations::Arguments& arguments,
                                          operations::Context& context) {
-    const auto resources = TRY(resourcesIn(arguments, kind));
+    const auto resources = TRY(resourcesIn(arguments, kind, context));
     const auto plain = TRY(parseSettings(arguments.texts(u"setting"_s)));
     AlterConfig change{{}, plain};
     for (const auto& property :
@@ -213,8 +216,9 @@ Result<operations::Change> makeSetConfig(ResourceKind kind, const operations::Ar
     return changes::makeBatch(all);
 }
 
-Result<operations::Change> makeUnsetConfig(ResourceKind kind, const operations::Arguments& arguments) {
-    const auto resources = TRY(resourcesIn(arguments, kind));
+Result<operations::Change> makeUnsetConfig(ResourceKind kind, const operations::Arguments& arguments,
+                                           operations::Context& context) {
+    const auto resources = TRY(resourcesIn(arguments, kind, context));
     auto names = arguments.texts(u"setting"_s);
     names.removeDuplicates();
     QList<ConfigChange> settings;
@@ -274,8 +278,8 @@ void declareSetAndUnset(operations::Registry& registry, const ConfigCommands& co
                                   .required = true,
                                   .repeated = true}},
                   .examples = {{example[0], example[1].section(u'=', 0, 0)}},
-                  .change = [kind](const operations::Arguments& arguments, operations::Context&) {
-                      return makeUnsetConfig(kind, arguments);
+                  .change = [kind](const operations::Arguments& arguments, operations::Context& context) {
+                      return makeUnsetConfig(kind, arguments, context);
                   }});
 }
 
@@ -479,7 +483,7 @@ void declareAlterConfig(operations::Registry& registry) {
     declareSetAndUnset(registry,
                        {ResourceKind::Topic,
                         Names::Topics,
-                        Text::tr("The topic, or several with commas between them."),
+                        Text::tr("The topic, a pattern such as 'test-*', or several with commas between them."),
                         Text::tr("Change settings of topics"),
                         Text::tr("Reset settings of topics to their defaults"),
                         {{u"orders"_s, u"retention.ms=2h"_s}, {u"orders,payments"_s, u"retention.bytes=10GiB"_s}}});

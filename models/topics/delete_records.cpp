@@ -6,6 +6,7 @@
 #include "models/changes/affected.h"
 #include "models/changes/batch_change.h"
 #include "models/changes/cluster_reads.h"
+#include "models/changes/name_patterns.h"
 #include "models/operations/shell_text.h"
 #include "models/providers/provider_admin.h"
 #include "models/topics/purge_settings.h"
@@ -75,9 +76,8 @@ Result<client::DeleteBefore> parseCut(const QString& topic, const QString& text)
     return client::DeleteBefore{{topic, partition}, text.endsWith(u":end") ? -1 : offset};
 }
 
-Result<operations::Change> makeDeleteRecords(const operations::Arguments& arguments, operations::Context&) {
-    auto names = arguments.texts(u"topic"_s);
-    names.removeDuplicates();
+Result<operations::Change> makeDeleteRecords(const operations::Arguments& arguments, operations::Context& context) {
+    const auto names = TRY(changes::topicsNamed(context, arguments.texts(u"topic"_s)));
     if (arguments.has(u"offset"_s) && (names.size() > 1 || arguments.has(u"before"_s)))
         return fail(ErrorCode::Invalid, u"--offset"_s,
                     Text::tr("it applies to one topic, and cannot be combined with --before"));
@@ -93,7 +93,7 @@ Result<operations::Change> makeDeleteRecords(const operations::Arguments& argume
         cuts.insert(cut.partition.partition, cut);
     }
     QList<operations::Change> all;
-    for (const auto& name : std::as_const(names))
+    for (const auto& name : names)
         all.append(DeleteRecords{name, cuts.values(), beforeMs});
     return changes::makeBatch(all);
 }
@@ -249,7 +249,7 @@ void declareDeleteRecords(operations::Registry& registry) {
          .description = Text::tr("Without options, it deletes all messages. Settings, committed offsets and messages "
                                  "that arrive after the plan was made are kept. A topic that is only compacted gets "
                                  "another policy during the purge, without retention limits."),
-         .parameters = {topicParameter(Text::tr("The topics to purge."), true),
+         .parameters = {topicParameter(Text::tr("The topics to purge, or patterns such as 'test-*'."), true),
                         {.name = u"before"_s,
                          .help = Text::tr(
                              "Keep everything from the first message at or after this time, such as '2 h ago'.")},

@@ -3,6 +3,7 @@
 #include "models/base/format.h"
 #include "models/changes/batch_change.h"
 #include "models/changes/cluster_reads.h"
+#include "models/changes/name_patterns.h"
 #include "models/operations/harm.h"
 #include "models/providers/provider_admin.h"
 #include "models/topics/text.h"
@@ -150,19 +151,18 @@ Result<operations::Verified> DeleteTopic::verify(const operations::Plan&, operat
 
 void declareDeleteTopic(operations::Registry& registry) {
     registry.addChange<DeleteTopic>();
-    registry.add(
-        {.id = u"topic delete"_s,
-         .title = Text::tr("Delete topics and their messages"),
-         .parameters = {topicParameter(Text::tr("The topics to delete."), true)},
-         .examples = {{u"payments"_s}, {u"test-1"_s, u"test-2"_s}},
-         .change = [](const operations::Arguments& arguments, operations::Context&) -> Result<operations::Change> {
-             auto names = arguments.texts(u"topic"_s);
-             names.removeDuplicates();
-             QList<operations::Change> all;
-             for (const auto& name : std::as_const(names))
-                 all.append(DeleteTopic{name});
-             return changes::makeBatch(all);
-         }});
+    registry.add({.id = u"topic delete"_s,
+                  .title = Text::tr("Delete topics and their messages"),
+                  .parameters = {topicParameter(Text::tr("The topics to delete, or patterns such as 'test-*'."), true)},
+                  .examples = {{u"payments"_s}, {u"test-1"_s, u"test-2"_s}, {u"test-*"_s}},
+                  .change = [](const operations::Arguments& arguments,
+                               operations::Context& context) -> Result<operations::Change> {
+                      const auto names = TRY(changes::topicsNamed(context, arguments.texts(u"topic"_s)));
+                      QList<operations::Change> all;
+                      for (const auto& name : names)
+                          all.append(DeleteTopic{name});
+                      return changes::makeBatch(all);
+                  }});
 }
 
 } // namespace models::topics
