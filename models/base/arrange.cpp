@@ -1,5 +1,6 @@
 #include "models/base/arrange.h"
 
+#include "models/base/name_filter.h"
 #include "models/base/snapshot_table_model.h"
 
 #include <QDateTime>
@@ -41,10 +42,17 @@ bool less(const SortKey& a, const SortKey& b) {
     return a.rank == SortKey::Text ? a.text.compare(b.text, Qt::CaseInsensitive) < 0 : a.number < b.number;
 }
 
+/// A pattern such as "test-*" is matched against the first column, which has the row's name.
+bool cellHasWord(const RowFacts& rows, int row, int column, const QString& word) {
+    const QVariant own = rows.at(row, column, kFilterRole);
+    const QString text = (own.isValid() ? own : rows.at(row, column, Qt::DisplayRole)).toString();
+    return text.contains(word, Qt::CaseInsensitive) || (column == 0 && passesFilter(word, text, Qt::CaseInsensitive));
+}
+
 bool matchesFilter(const ArrangeRequest& wish, int row) {
-    return std::all_of(wish.words.begin(), wish.words.end(), [&](const QString& word) {
-        return std::any_of(wish.wordColumns.begin(), wish.wordColumns.end(),
-            [&](int column) { return wish.rows->at(row, column, Qt::DisplayRole).toString().contains(word, Qt::CaseInsensitive); });
+    return std::ranges::all_of(wish.words, [&](const QString& word) {
+        return std::ranges::any_of(wish.wordColumns,
+                                   [&](int column) { return cellHasWord(*wish.rows, row, column, word); });
     });
 }
 

@@ -1,17 +1,15 @@
-// `topic list`. It reads offsets only if sizes are wanted.
+// `topic list`. It reads more than the metadata only if sizes or the use of topics are wanted.
 
 #include "models/base/failure_names.h"
-#include "models/base/names.h"
+#include "models/base/name_filter.h"
 #include "models/changes/cluster_reads.h"
 #include "models/topics/silent_brokers.h"
 #include "models/topics/text.h"
 #include "models/topics/tiered_storage.h"
-#include "models/topics/topic_contents.h"
 #include "models/topics/topic_plans.h"
+#include "models/topics/topic_table_model.h"
 #include "models/wire/admin_client.h"
 #include "models/wire/maintenance_client.h"
-
-#include <QRegularExpression>
 
 using namespace Qt::StringLiterals;
 
@@ -22,100 +20,117 @@ bool isListedAsInternal(const client::TopicState& topic) {
     return topic.internal || topic.name == kResendRecordTopic;
 }
 
-PlainRow topicRow(const client::TopicState& topic, const QList<int>& silent) {
-    if (topic.partitions.isEmpty()) {
-        const auto unknown = operations::nullCell();
-        return {topic.name,
-                {{topic.name}, unknown, unknown, unknown, unknown, operations::flagCell(isListedAsInternal(topic))}};
+session::Topic listedTopic(const client::TopicState& state, const QList<int>& silent) {
+    session::Topic topic;
+    topic.name = state.name;
+    topic.internal = isListedAsInternal(state);
+    topic.error = state.error;
+    for (const auto& partition : state.partitions) {
+        // A moving partition has extra replicas.
+        const auto replicas = static_cast<int>(partition.replicas.size());
+        topic.replicationFactor = topic.partitions.isEmpty() ? replicas : std::min(topic.replicationFactor, replicas);
+        topic.partitions.append({partition.partition, partition.leader, partition.replicas, partition.inSync});
+        topic.offline += partition.leader < 0 || silent.contains(partition.leader) ? 1 : 0;
+        topic.underReplicated += partition.inSync.size() < partition.replicas.size() ? 1 : 0;
+        if (std::ranges::any_of(partition.inSync, [&silent](int id) { return silent.contains(id); }))
+            topic.health = Certainty::unknown({});
     }
-    qsizetype replicas = std::numeric_limits<qsizetype>::max();
-    qint64 offline = 0;
-    qint64 underReplicated = 0;
-    bool confirmed = true;
-    for (const auto& partition : topic.partitions) {
-        replicas = std::min(replicas, partition.replicas.size()); // A moving partition has extra replicas.
-        offline += partition.leader < 0 || silent.contains(partition.leader) ? 1 : 0;
-        confirmed = confirmed && std::ranges::none_of(partition.inSync, [&](int id) { return silent.contains(id); });
-        underReplicated += partition.inSync.size() < partition.replicas.size() ? 1 : 0;
-    }
-    return {topic.name,
-            {{topic.name},
-             countCell(topic.partitions.size()),
-             countCell(replicas),
-             confirmed ? countCell(underReplicated) : operations::nullCell(),
-             countCell(offline),
-             operations::flagCell(isListedAsInternal(topic))}};
+    return topic;
 }
 
-/// `table` has one row for each of `topics`. Afterwards the largest topic is first.
-void addSizeColumns(operations::Context& context, wire::AdminClient& admin, const TopicList& topics,
-                    PlainTable& table) {
-    table.columns.append({u"messages"_s, Text::tr("Messages"), true});
-    table.columns.append({u"bytes"_s, Text::tr("Size"), true, Text::tr("Not counting replicas")});
-    auto contents = contentsOf(context, topics);
+/// `rows` has one row for each of `topics`. Afterwards the largest topic is first.
+void addListedSizes(operations::Context& context, wire::AdminClient& admin, const TopicList& topics,
+                    QHash<QString, TopicContents> contents, QList<TopicRow>& rows) {
     const auto policies = admin.maintenance()
                               .topicConfigs(contents.keys(), {u"cleanup.policy"_s, tierSettingNames().first()})
                               .value_or(wire::MaintenanceClient::Configs());
-    QHash<QString, qint64> sizes;
     for (qsizetype row = 0; row < topics.size(); ++row) {
-        const auto& topic = *topics[row];
+        auto& topic = rows[row].topic;
         auto& held = contents[topic.name];
-        addSizes(context, topic, held);
-        QString policy;
+        addSizes(context, *topics[row], held);
         const auto settings = policies.value(topic.name).value_or(QList<client::ConfigEntry>());
+        auto& retention = topic.retention.emplace(session::TopicRetention());
+        retention.tiered = isTiered(settings);
         for (const auto& entry : settings)
             if (entry.name == u"cleanup.policy")
-                policy = entry.value.value_or(QString());
-        const Figure bytes = held.bytes();
-        table.rows[row].cells.append(operations::figureCell(allowingForCompaction(held.messages(), policy)));
-        PlainCell size = operations::figureCell(bytes, operations::Unit::Bytes);
-        if (bytes.value >= 0 && isTiered(settings))
-            size.text = Text::tr("%1 local").arg(size.text);
-        table.rows[row].cells.append(size);
-        sizes.insert(topic.name, bytes.value);
+                retention.cleanupPolicy = entry.value.value_or(QString());
+        const Figure messages = allowingForCompaction(held.messages(), retention.cleanupPolicy);
+        topic.messages = messages.value;
+        topic.messageCertainty = messages.certainty;
+        topic.bytes = held.bytes().value;
+        topic.byteCertainty = held.bytes().certainty;
     }
-    std::ranges::stable_sort(table.rows, std::greater(),
-                             [&sizes](const PlainRow& row) { return sizes.value(row.key); });
+    std::ranges::stable_sort(rows, std::greater(), [](const TopicRow& row) { return row.topic.bytes; });
+}
+
+/// It returns the contents of the topics, so that these are not read again.
+QHash<QString, TopicContents> addListedUse(operations::Context& context, const TopicList& topics,
+                                           QList<TopicRow>& rows) {
+    const auto use = useOf(context, topics);
+    QHash<QString, TopicContents> contents;
+    for (auto& row : rows) {
+        row.use = use.value(row.topic.name);
+        contents.insert(row.topic.name, row.use.contents);
+    }
+    return contents;
+}
+
+PlainTable listedTable(const QList<TopicRow>& rows, const operations::Arguments& arguments) {
+    using Table = TopicTableModel;
+    QList<Table::ColumnIndex> chosen{Table::NameColumn,     Table::PartitionsColumn,
+                                     Table::ReplicasColumn, Table::UnderReplicatedColumn,
+                                     Table::OfflineColumn,  Table::InternalColumn};
+    if (arguments.flag(u"sizes"_s))
+        chosen << Table::MessagesColumn << Table::BytesColumn;
+    if (arguments.flag(u"use"_s))
+        chosen << Table::LastWriteColumn << Table::ReadersColumn << Table::FormatColumn;
+    const auto all = Table::allColumns();
+    PlainTable table;
+    for (const auto column : std::as_const(chosen))
+        table.columns.emplace_back(all[column]).shownAtFirst =
+            column != Table::InternalColumn || arguments.flag(u"internal"_s);
+    for (const auto& row : rows) {
+        auto& cells = table.rows.emplace_back(PlainRow{row.topic.name, {}}).cells;
+        for (const auto column : std::as_const(chosen))
+            cells.append(Table::plainCell(row, column));
+    }
+    return table;
 }
 
 Result<operations::Answer> listTopics(const operations::Arguments& arguments, operations::Context& context) {
     const auto metadata = TRY(changes::metadataOf(context));
-    const QString pattern = arguments.text(u"pattern"_s);
-    const bool withInternal = arguments.flag(u"internal"_s);
-    operations::Section section{.id = u"topics"_s,
-                                .title = Text::tr("Topics"),
-                                .table = {{{u"name"_s, Text::tr("Name")},
-                                           {u"partitions"_s, Text::tr("Partitions"), true},
-                                           {u"replicas"_s, Text::tr("Replicas"), true},
-                                           {u"underReplicated"_s, Text::tr("Under-replicated"), true},
-                                           {u"offline"_s, Text::tr("Offline"), true},
-                                           {u"internal"_s, Text::tr("Internal"), false, {}, withInternal}}},
-                                .certainty = changes::topicVisibility(context)};
-    section.emptyText = arguments.has(u"pattern"_s)   ? Text::tr("No topic matches.")
-                        : section.certainty.isExact() ? Text::tr("There are no topics.")
-                                                      : Text::tr("This login sees no topics.");
     auto* admin = TRY(context.backend<wire::AdminClient>());
     const auto silent = silentBrokers(*admin, metadata);
-    TopicList topics;
     QStringList notes;
     for (const int id : silent)
         notes.append(Text::tr("Broker %1 does not answer. The partitions that it leads count as offline, and it is "
                               "unknown whether its replicas are in sync.")
                          .arg(id));
+    const QString pattern = arguments.text(u"pattern"_s);
+    const bool withInternal = arguments.flag(u"internal"_s);
+    TopicList topics;
+    QList<TopicRow> rows;
     for (const auto& topic : metadata.topics) {
-        const bool matches = hasWildcards(pattern) ? matchesGlob(pattern, topic.name) : topic.name.contains(pattern);
-        if ((isListedAsInternal(topic) && !withInternal) || !matches)
+        if ((isListedAsInternal(topic) && !withInternal) || !passesFilter(pattern, topic.name))
             continue;
         topics.append(&topic);
-        section.table.rows.append(topicRow(topic, silent));
+        rows.append(TopicRow{listedTopic(topic, silent)});
         if (topic.error && topic.partitions.isEmpty())
             notes.append(Text::tr("%1 could not be read: %2").arg(topic.name, topic.error->why));
     }
+    std::optional<QHash<QString, TopicContents>> contents;
+    if (arguments.flag(u"use"_s))
+        contents = addListedUse(context, topics, rows);
     if (arguments.flag(u"sizes"_s)) {
-        addSizeColumns(context, *admin, topics, section.table);
+        addListedSizes(context, *admin, topics, contents ? *contents : contentsOf(context, topics), rows);
         notes.append(Text::tr("Sizes count one replica, without remote storage. Messages are counted from offsets, "
                               "which include transaction markers."));
     }
+    operations::Section section{u"topics"_s, Text::tr("Topics"), listedTable(rows, arguments),
+                                changes::topicVisibility(context)};
+    section.emptyText = arguments.has(u"pattern"_s)   ? Text::tr("No topic matches.")
+                        : section.certainty.isExact() ? Text::tr("There are no topics.")
+                                                      : Text::tr("This login sees no topics.");
     return operations::Answer{{section}, notes};
 }
 
@@ -133,10 +148,13 @@ void declareListTopics(operations::Registry& registry) {
                         {.name = u"sizes"_s,
                          .type = Type::Flag,
                          .help = Text::tr("Add message counts and sizes, and list the largest topic first.")},
+                        {.name = u"use"_s,
+                         .type = Type::Flag,
+                         .help = Text::tr("Add the last write, the groups that read the topic, and its format.")},
                         {.name = u"internal"_s,
                          .type = Type::Flag,
                          .help = Text::tr("Include Kafka's own topics, such as __consumer_offsets.")}},
-         .examples = {{}, {u"--sizes"_s}, {u"shop.*"_s}},
+         .examples = {{}, {u"--sizes"_s}, {u"--use"_s}, {u"shop.*"_s}},
          .query = listTopics});
 }
 

@@ -1,10 +1,16 @@
 #include "models/topics/topic_table_model.h"
 
+#include "models/base/doubt_role.h"
 #include "models/base/format.h"
+#include "models/base/moment.h"
+#include "models/base/name_filter.h"
+#include "models/operations/answer.h"
 #include "models/session/cluster_session.h"
 #include "models/topics/setting_guide.h"
 #include "models/topics/topic_status.h"
 
+#include <QDateTime>
+#include <QJsonArray>
 #include <limits>
 
 namespace models::topics {
@@ -41,7 +47,8 @@ QString figureText(qint64 value, const QString& text, const Certainty& certainty
     return value < 0 || certainty.kind == Certainty::Kind::Stale ? text : qualifiedShort(text, certainty);
 }
 
-QVariant toolTipOf(const Topic& topic, int column) {
+QVariant toolTipOf(const TopicRow& row, int column) {
+    const Topic& topic = row.topic;
     QString text;
     if (column == TopicTableModel::NameColumn)
         text = topic.name;
@@ -51,6 +58,10 @@ QVariant toolTipOf(const Topic& topic, int column) {
         text = explanation(topic.messageCertainty);
     else if (column == TopicTableModel::BytesColumn && topic.bytes >= 0)
         text = explanation(topic.byteCertainty);
+    else if (column == TopicTableModel::LastWriteColumn && row.use.lastWriteMs.value > 0)
+        text = format::dateTime(row.use.lastWriteMs.value);
+    else if (column == TopicTableModel::ReadersColumn)
+        text = row.use.readers.join(u", ");
     return text.isEmpty() ? QVariant() : QVariant(text);
 }
 
@@ -80,6 +91,100 @@ double keptMs(const session::TopicRetention& retention) {
     return !good || ms < 0 ? std::numeric_limits<double>::max() : ms;
 }
 
+PlainCell amountCell(qint64 value, const QString& text, const Certainty& certainty) {
+    return {.text = figureText(value, text, certainty),
+            .number = static_cast<double>(value),
+            .json = toJson(Figure{value, certainty})};
+}
+
+PlainCell topicSizeCell(const Topic& topic) {
+    PlainCell cell = amountCell(topic.bytes, format::bytes(topic.bytes), topic.byteCertainty);
+    if (topic.bytes >= 0 && topic.retention && topic.retention->tiered)
+        cell.text = TopicTableModel::tr("%1 local").arg(cell.text);
+    return cell;
+}
+
+/// An unknown value is an en dash, or no text while it has not been read yet.
+PlainCell useCell(const QString& text, const QJsonValue& value, const Certainty& certainty) {
+    QJsonObject json = toJson(certainty);
+    const bool isUnknown = certainty.kind == Certainty::Kind::Unknown;
+    json.insert(u"value", isUnknown ? QJsonValue() : value);
+    if (!isUnknown)
+        return {.text = text, .json = json};
+    return {.text = certainty.reason.isEmpty() ? QString() : operations::nullCell().text, .json = json};
+}
+
+PlainCell lastWriteCell(const Figure& lastWrite) {
+    constexpr qint64 kJustNowMs = 60'000;
+    const qint64 ageMs = QDateTime::currentMSecsSinceEpoch() - lastWrite.value;
+    QString text = ageMs < kJustNowMs ? TopicTableModel::tr("just now") : format::age(ageMs);
+    if (ageMs >= kJustNowMs && !lastWrite.certainty.isExact())
+        text = TopicTableModel::tr("%1 or later", "3 days ago or later").arg(text);
+    PlainCell cell = lastWrite.value > 0 ? useCell(text, momentText(lastWrite.value), lastWrite.certainty)
+                                         : useCell(TopicTableModel::tr("never"), {}, lastWrite.certainty);
+    cell.number = static_cast<double>(lastWrite.value);
+    return cell;
+}
+
+/// If groups may be missing and none is known, the readers are unknown.
+Certainty readersCertaintyOf(const TopicUse& use) {
+    return use.readers.isEmpty() && use.readerCertainty.kind == Certainty::Kind::AtLeast
+               ? Certainty::unknown(use.readerCertainty.reason)
+               : use.readerCertainty;
+}
+
+PlainCell readersCell(const TopicUse& use) {
+    const auto count = static_cast<int>(use.readers.size());
+    const Certainty certainty = readersCertaintyOf(use);
+    QString text = count == 1 ? use.readers.first() : TopicTableModel::tr("%Ln group(s)", nullptr, count);
+    if (count == 0)
+        text = TopicTableModel::tr("no group");
+    PlainCell cell = useCell(text, QJsonArray::fromStringList(use.readers), certainty);
+    cell.number = certainty.kind == Certainty::Kind::Unknown ? -1 : count;
+    return cell;
+}
+
+PlainCell formatCell(const TopicUse& use) {
+    return use.format.isEmpty()
+               ? useCell(TopicTableModel::tr("empty", "a topic without messages"), {}, use.formatCertainty)
+               : useCell(use.format, use.format, use.formatCertainty);
+}
+
+bool showsUse(int column) {
+    return column == TopicTableModel::LastWriteColumn || column == TopicTableModel::ReadersColumn ||
+           column == TopicTableModel::FormatColumn;
+}
+
+QVariant useDoubtOf(const TopicUse& use, int column) {
+    Certainty certainty = column == TopicTableModel::LastWriteColumn ? use.lastWriteMs.certainty : use.formatCertainty;
+    if (column == TopicTableModel::ReadersColumn)
+        certainty = readersCertaintyOf(use);
+    if (certainty.reason.isEmpty() || certainty.kind == Certainty::Kind::Stale)
+        return {};
+    if (certainty.kind == Certainty::Kind::Unknown)
+        return explanation(certainty);
+    return column == TopicTableModel::ReadersColumn
+               ? TopicTableModel::tr("Groups may be missing because %1.").arg(certainty.reason)
+               : TopicTableModel::tr("It may have been written later, because %1.").arg(certainty.reason);
+}
+
+/// The text, the number or the sort key of a cell.
+QVariant topicValueOf(const TopicRow& row, TopicTableModel::ColumnIndex column, int role) {
+    const Topic& topic = row.topic;
+    if (role == SortRole && column == TopicTableModel::RecentColumn)
+        return topic.messagesPerSecond;
+    if (role == SortRole && column == TopicTableModel::RetentionColumn)
+        return topic.retention ? keptMs(*topic.retention) : -2.0;
+    if (role == SortRole && column == TopicTableModel::StateColumn)
+        return stateRank(topic);
+    if (role == NumberRole && showsUse(column))
+        return {};
+    const PlainCell cell = TopicTableModel::plainCell(row, column);
+    if (role != Qt::DisplayRole && cell.number)
+        return *cell.number;
+    return role == NumberRole ? QVariant() : QVariant(cell.text);
+}
+
 } // namespace
 
 QString retentionText(const session::TopicRetention& retention) {
@@ -98,32 +203,100 @@ QString retentionText(const session::TopicRetention& retention) {
     return compacts(retention) ? TopicTableModel::tr("%1, %2", "compact, 7 days").arg(compact, text) : text;
 }
 
-TopicTableModel::TopicTableModel(ClusterSession* session, QObject* parent)
-    : SnapshotTableModel(
-          {{QStringLiteral("name"), tr("Name")},
-           {QStringLiteral("partitions"), tr("Partitions"), true},
-           {QStringLiteral("replicas"), tr("Replicas"), true},
-           {QStringLiteral("messages"), tr("Messages"), true,
-            tr("Estimated from offsets; too high after compaction and with transactions")},
-           {QStringLiteral("bytes"), tr("Size"), true, tr("Not counting replicas or remote storage")},
-           {QStringLiteral("rate"), tr("Messages in"), true},
-           {QStringLiteral("byteRate"), tr("Bytes in"), true},
-           {QStringLiteral("recent"), tr("Recent"), false,
-            tr("Incoming messages in the last 15 minutes, each topic on its own scale"), true, true},
-           {QStringLiteral("keeps"), tr("Retention"), false,
-            tr("How long messages are retained (retention.ms, retention.bytes per partition), or the newest per key "
-               "(cleanup.policy=compact)")},
-           {QStringLiteral("state"), tr("State")}},
-          parent) {
-    setCellFunction(cellOf);
-    if (session == nullptr)
-        return;
-    const auto take = [this, session] {
-        if (session->topics())
-            setRows(session->topics()->topics);
+QList<Column> TopicTableModel::allColumns() {
+    return {
+        {QStringLiteral("name"), tr("Name")},
+        {QStringLiteral("partitions"), tr("Partitions"), true},
+        {QStringLiteral("replicas"), tr("Replicas"), true},
+        {QStringLiteral("messages"), tr("Messages"), true,
+         tr("Estimated from offsets; too high after compaction and with transactions")},
+        {QStringLiteral("bytes"), tr("Size"), true, tr("Not counting replicas or remote storage")},
+        {QStringLiteral("rate"), tr("Messages in"), true},
+        {QStringLiteral("byteRate"), tr("Bytes in"), true},
+        {QStringLiteral("recent"), tr("Recent"), false,
+         tr("Incoming messages in the last 15 minutes, each topic on its own scale"), true, true},
+        {QStringLiteral("lastWrite"), tr("Last write"), false, tr("The newest timestamp of a message")},
+        {QStringLiteral("readers"), tr("Readers"), false, tr("The groups that have offsets or members in the topic")},
+        {QStringLiteral("format"), tr("Format"), false, tr("The format of the newest values")},
+        {QStringLiteral("keeps"), tr("Retention"), false,
+         tr("How long messages are retained (retention.ms, retention.bytes per partition), or the newest per key "
+            "(cleanup.policy=compact)")},
+        {QStringLiteral("underReplicated"), tr("Under-replicated"), true, {}, false},
+        {QStringLiteral("offline"), tr("Offline"), true, {}, false},
+        {QStringLiteral("internal"), tr("Internal"), false, {}, false},
+        {QStringLiteral("state"), tr("State")}};
+}
+
+PlainCell TopicTableModel::plainCell(const TopicRow& row, ColumnIndex column) {
+    const Topic& topic = row.topic;
+    const auto ofPartitions = [&topic](qsizetype count) {
+        return countCell(topic.error && topic.partitions.isEmpty() ? -1 : count);
     };
-    connect(session, &ClusterSession::topicsChanged, this, take);
-    take();
+    switch (column) {
+    case NameColumn:
+        return {topic.name};
+    case PartitionsColumn:
+        return ofPartitions(topic.partitions.size());
+    case ReplicasColumn:
+        return ofPartitions(topic.replicationFactor);
+    case MessagesColumn:
+        return amountCell(topic.messages, format::count(topic.messages), topic.messageCertainty);
+    case BytesColumn:
+        return topicSizeCell(topic);
+    case RateColumn:
+        return {format::rate(topic.messagesPerSecond), topic.messagesPerSecond};
+    case ByteRateColumn:
+        return {format::byteRate(topic.bytesPerSecond), topic.bytesPerSecond};
+    case RecentColumn:
+        break;
+    case LastWriteColumn:
+        return lastWriteCell(row.use.lastWriteMs);
+    case ReadersColumn:
+        return readersCell(row.use);
+    case FormatColumn:
+        return formatCell(row.use);
+    case RetentionColumn:
+        return {topic.retention ? retentionText(*topic.retention) : QString()};
+    case UnderReplicatedColumn:
+        return ofPartitions(topic.health.isExact() ? topic.underReplicated : -1);
+    case OfflineColumn:
+        return ofPartitions(topic.offline + topic.leaderSilent);
+    case InternalColumn:
+        return operations::flagCell(topic.internal);
+    case StateColumn:
+        return {statusOf(topic).text};
+    }
+    return {};
+}
+
+TopicTableModel::TopicTableModel(QObject* parent)
+    : SnapshotTableModel(allColumns(), parent) {
+    setCellFunction(cellOf);
+}
+
+void TopicTableModel::setTopics(const QList<Topic>& topics) {
+    QList<TopicRow> rows;
+    rows.reserve(topics.size());
+    for (const auto& topic : topics) {
+        auto& use = rows.emplace_back(TopicRow{topic, m_use.value(topic.name)}).use;
+        // A name with a space stands for several topics.
+        if (!topic.name.contains(u' ')) {
+            use.readers = m_readers.byTopic.value(topic.name);
+            use.readerCertainty = m_readers.certainty;
+        }
+    }
+    setRows(std::move(rows));
+}
+
+void TopicTableModel::addUse(const QHash<QString, TopicUse>& all, bool withFormats) {
+    for (const auto& [name, use] : all.asKeyValueRange()) {
+        auto& kept = m_use[name];
+        kept.lastWriteMs = use.lastWriteMs;
+        if (withFormats) {
+            kept.format = use.format;
+            kept.formatCertainty = use.formatCertainty;
+        }
+    }
 }
 
 QHash<int, QByteArray> TopicTableModel::roleNames() const {
@@ -133,51 +306,31 @@ QHash<int, QByteArray> TopicTableModel::roleNames() const {
     return names;
 }
 
-QString TopicTableModel::keyOf(const Topic& row) const { return row.name; }
+QString TopicTableModel::keyOf(const TopicRow& row) const {
+    return row.topic.name;
+}
 
-QVariant TopicTableModel::cellOf(const Topic& row, int column, int role) {
+QVariant TopicTableModel::cellOf(const TopicRow& row, int column, int role) {
     switch (role) {
-    case InternalRole: return row.internal;
-    case TopicNameRole: return row.name;
+    case InternalRole:
+        return row.topic.internal;
+    case TopicNameRole:
+        return row.topic.name;
     case UnderMinIsrRole:
-        return row.underMinIsr;
+        return row.topic.underMinIsr;
     case StateRole:
-        return stateName(statusOf(row).level);
+        return stateName(statusOf(row.topic).level);
     case Qt::ToolTipRole:
         return toolTipOf(row, column);
+    case kDoubtRole:
+        return showsUse(column) ? useDoubtOf(row.use, column) : QVariant();
+    // Whoever filters by "test" and deletes the result does not mean the topics that a test's group reads.
+    case kFilterRole:
+        return showsUse(column) ? QVariant(QString()) : QVariant();
     case Qt::DisplayRole:
     case SortRole:
-    case NumberRole: break;
-    default: return {};
-    }
-    const bool display = role == Qt::DisplayRole;
-    const auto number = [display](auto value, const QString& text) -> QVariant { return display ? QVariant(text) : QVariant(value); };
-    const bool unread = row.error && row.partitions.isEmpty();
-    const int partitions = unread ? -1 : static_cast<int>(row.partitions.size());
-    const int replicas = unread ? -1 : row.replicationFactor;
-    switch (column) {
-    case NameColumn: return role == NumberRole ? QVariant() : QVariant(row.name);
-    case PartitionsColumn: return number(partitions, format::count(partitions));
-    case ReplicasColumn:
-        return number(replicas, format::count(replicas));
-    case MessagesColumn:
-        return number(row.messages, figureText(row.messages, format::count(row.messages), row.messageCertainty));
-    case BytesColumn: {
-        const QString size = figureText(row.bytes, format::bytes(row.bytes), row.byteCertainty);
-        return number(row.bytes,
-                      row.bytes >= 0 && row.retention && row.retention->tiered ? tr("%1 local").arg(size) : size);
-    }
-    case RateColumn: return number(row.messagesPerSecond, format::rate(row.messagesPerSecond));
-    case ByteRateColumn: return number(row.bytesPerSecond, format::byteRate(row.bytesPerSecond));
-    case RecentColumn: return role == SortRole ? QVariant(row.messagesPerSecond) : QVariant();
-    case RetentionColumn:
-        if (role == SortRole)
-            return row.retention ? keptMs(*row.retention) : -2.0;
-        return role == Qt::DisplayRole && row.retention ? QVariant(retentionText(*row.retention)) : QVariant();
-    case StateColumn:
-        if (role == NumberRole)
-            return {};
-        return role == SortRole ? QVariant(stateRank(row)) : QVariant(statusOf(row).text);
+    case NumberRole:
+        return topicValueOf(row, static_cast<ColumnIndex>(column), role);
     default: return {};
     }
 }

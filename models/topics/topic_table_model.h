@@ -1,8 +1,9 @@
 #pragma once
-// Topics and partitions of a session as rows.
+// Topics and partitions as rows. The window and `topic list` each choose from the same columns of topics.
 
-#include "models/base/snapshot_table_model.h"
+#include "models/base/plain_table.h"
 #include "models/session/snapshots.h"
+#include "models/topics/topic_use.h"
 
 namespace models::session {
 class ClusterSession;
@@ -10,11 +11,16 @@ class ClusterSession;
 
 namespace models::topics {
 
-/// Columns: name, partitions, replicas, messages, bytes, rate (messages/s), byteRate, recent (a picture of the rate,
-/// painted by whoever has the series), keeps ("7 days", "compact"), state (in words). StateRole: "ok", "warning"
-/// (under-replicated), "error" (offline, unreachable or under min.insync.replicas), "unknown". Internal topics have
-/// InternalRole true: a filter proxy hides them.
-class TopicTableModel : public SnapshotTableModel<session::Topic> {
+struct TopicRow {
+    session::Topic topic;
+    /// A part that is unknown without a reason has not been read yet, and its cell is empty.
+    TopicUse use = {};
+    bool operator==(const TopicRow&) const = default;
+};
+
+/// StateRole: "ok", "warning" (under-replicated), "error" (offline, unreachable or under min.insync.replicas),
+/// "unknown". Internal topics have InternalRole true: a filter proxy hides them.
+class TopicTableModel : public SnapshotTableModel<TopicRow> {
     Q_OBJECT
 public:
     enum Role { InternalRole = FirstModelRole, TopicNameRole, UnderMinIsrRole };
@@ -26,16 +32,38 @@ public:
         BytesColumn,
         RateColumn,
         ByteRateColumn,
-        RecentColumn,
+        RecentColumn, ///< A picture of the rate, painted by whoever has the series.
+        LastWriteColumn,
+        ReadersColumn,
+        FormatColumn,
         RetentionColumn,
+        UnderReplicatedColumn,
+        OfflineColumn,
+        InternalColumn,
         StateColumn
     };
-    explicit TopicTableModel(session::ClusterSession* session, QObject* parent = nullptr);
+    /// In the order of ColumnIndex.
+    static QList<Column> allColumns();
+    /// What people and programs read in a cell. Any thread may call it.
+    static PlainCell plainCell(const TopicRow& row, ColumnIndex column);
+
+    explicit TopicTableModel(QObject* parent = nullptr);
     QHash<int, QByteArray> roleNames() const override;
 
+    /// Shows these topics, with what is known of their use.
+    void setTopics(const QList<session::Topic>& topics);
+    /// These two take effect with the next setTopics(). Without `withFormats`, the formats stay as they were.
+    void addUse(const QHash<QString, TopicUse>& all, bool withFormats);
+    void setReaders(Readers readers) { m_readers = std::move(readers); }
+    [[nodiscard]] const Readers& readers() const { return m_readers; }
+
 protected:
-    QString keyOf(const session::Topic& row) const override;
-    static QVariant cellOf(const session::Topic& row, int column, int role); ///< any thread
+    QString keyOf(const TopicRow& row) const override;
+    static QVariant cellOf(const TopicRow& row, int column, int role); ///< any thread
+
+private:
+    QHash<QString, TopicUse> m_use;
+    Readers m_readers;
 };
 
 /// "7 days", "7 days or 1 GiB", "compact", "compact, 1 day": how long a topic keeps its messages.

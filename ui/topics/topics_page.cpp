@@ -29,8 +29,9 @@ TopicsPage::TopicsPage(shell::PageContext& context, models::session::ClusterSess
                        models::changes::ChangeService* changes, QWidget* parent)
     : Page(context, parent)
     , m_session(session)
+    , m_changes(changes)
     , m_flow(new changes::ChangeFlow(changes, context, this))
-    , m_model(new TopicTableModel(nullptr, this)) { // takeTopics() fills it, and only while the page is visible.
+    , m_model(new TopicTableModel(this)) { // takeTopics() fills it, and only while the page is visible.
     auto* prefixCard = new widgets::Card(this);
     m_prefixCard = prefixCard;
     m_prefixes = new widgets::PlainTableView(tr("Prefixes"), models::topics::prefixTable({}, false),
@@ -74,8 +75,10 @@ TopicsPage::TopicsPage(shell::PageContext& context, models::session::ClusterSess
     };
     connect(session, &ClusterSession::topicsChanged, this, follow);
     connect(session, &ClusterSession::groupsChanged, this, [this, follow] {
+        if (!isVisible() || !m_session->topics() || !m_session->groups())
+            return;
         QList<models::session::Topic> rows;
-        if (isVisible() && m_session->topics() && m_session->groups() &&
+        if (takeReaders() ||
             models::applications::foldTopics(*m_session->topics(), *m_session->groups(), rows) != m_folds)
             follow();
     });
@@ -103,6 +106,7 @@ void TopicsPage::open(const shell::Location& place) {
     else if (!m_prefixes->currentKey().isEmpty())
         m_place.view.insert(u"prefix"_s, m_prefixes->currentKey());
     loadFavorites();
+    takeReaders();
     takeTopics();
     m_listState.restore(place);
     if (const QString application = m_folds.applicationOfRow.value(place.view.value(u"selected"_s));
@@ -118,6 +122,7 @@ void TopicsPage::showEvent(QShowEvent* event) {
     if (m_place.isEmpty())
         return;
     loadFavorites();
+    takeReaders();
     takeTopics();
 }
 
@@ -135,7 +140,7 @@ void TopicsPage::takeTopics() {
                 m_unfolded.insert(application);
             filterRows();
         }
-        m_model->setRows(rows);
+        m_model->setTopics(rows);
     }
     refresh();
 }

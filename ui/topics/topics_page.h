@@ -5,6 +5,7 @@
 // "favorites").
 
 #include "models/applications/folds.h"
+#include "models/base/repeated_read.h"
 #include "ui/changes/list_state.h"
 
 #include <QSet>
@@ -50,6 +51,14 @@ protected:
     void showEvent(QShowEvent* event) override;
 
 private:
+    /// When a topic's use was last read, by the wall clock, and what came of it.
+    struct UseRead {
+        size_t mark = 0; ///< Of the topic's offsets at that time.
+        qint64 timeMs = 0;
+        qint64 formatDueMs = 0; ///< Until then, the format is not read again.
+        bool isExact = false;
+    };
+
     // topics_page.cpp
     void takeTopics();
     void toggleFold(const QString& application);
@@ -65,6 +74,12 @@ private:
     void reloadRetention(const models::operations::Plan& applied);
     /// The recent write rate, from 0 to 1.
     [[nodiscard]] QList<double> recent(const QString& topic) const;
+    // topics_page_use.cpp
+    /// Returns whether they have changed.
+    bool takeReaders();
+    [[nodiscard]] QStringList topicsThatNeedUse() const;
+    void requestUse();
+    void readUse(const QList<models::client::TopicState>& states, bool readsFormats);
     // topics_page_actions.cpp
     void makeActions();
     void refreshActions();
@@ -74,6 +89,7 @@ private:
     [[nodiscard]] QStringList targets() const;
 
     models::session::ClusterSession* m_session;
+    models::changes::ChangeService* m_changes;
     changes::ChangeFlow* m_flow;
     models::topics::TopicTableModel* m_model;
     widgets::StateStack* m_list;
@@ -89,6 +105,9 @@ private:
     shell::Action* m_favorite = nullptr;
     shell::Action* m_grouped = nullptr;
     QHash<QString, int> m_leastWidths;
+    QHash<QString, UseRead> m_useReads;
+    models::RepeatedRead m_useRead;
+    qint64 m_paintedMinute = 0;
     QSet<QString> m_favorites;
     models::applications::Folds m_folds;
     QSet<QString> m_unfolded; ///< The IDs of applications.

@@ -13,6 +13,7 @@
 #include "ui/widgets/row_links.h"
 #include "ui/widgets/table_view.h"
 
+#include <QDateTime>
 #include <QGuiApplication>
 #include <QHeaderView>
 #include <QJsonDocument>
@@ -39,6 +40,9 @@ void TopicsPage::setUpTable() {
                                {u"rate"_s, 110},
                                {u"byteRate"_s, 100},
                                {u"recent"_s, 110},
+                               {u"lastWrite"_s, 110},
+                               {u"readers"_s, 130},
+                               {u"format"_s, 90},
                                {u"keeps"_s, 110},
                                {u"state"_s, 240}},
                               u"state"_s);
@@ -104,6 +108,11 @@ void TopicsPage::setUpTable() {
     });
     context().onTick(m_table, [this] {
         requestRetention();
+        requestUse();
+        // The ages of the last writes grow while their rows stay the same.
+        if (const qint64 minute = QDateTime::currentSecsSinceEpoch() / 60;
+            std::exchange(m_paintedMinute, minute) != minute)
+            m_table->viewport()->update();
         const auto pinned = context().state(m_place, u"favorites"_s).toStringList();
         if (QSet(pinned.begin(), pinned.end()) == m_favorites)
             return;
@@ -134,7 +143,8 @@ void TopicsPage::reserveWidths(const models::session::TopicsSnapshot& topics) {
         {u"messages"_s, 110},
         {u"state"_s, healthy ? static_cast<int>(healthyState) + kCellPadding : kWarningState}};
     if (std::exchange(m_leastWidths, least) != least)
-        m_table->setNarrow(least, {u"byteRate"_s, u"recent"_s, u"replicas"_s, u"keeps"_s, u"partitions"_s, u"rate"_s});
+        m_table->setNarrow(least, {u"byteRate"_s, u"recent"_s, u"replicas"_s, u"format"_s, u"keeps"_s, u"partitions"_s,
+                                   u"readers"_s, u"rate"_s, u"lastWrite"_s});
 }
 
 QList<double> TopicsPage::recent(const QString& topic) const {

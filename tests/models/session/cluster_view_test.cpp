@@ -66,8 +66,8 @@ private slots:
         view.setRetention({{QStringLiteral("orders"), week}, {QStringLiteral("unknown"), week}});
         const auto topics = view.topics(kSecond);
         QCOMPARE(topics.find(QStringLiteral("orders"))->retention, std::optional(week));
-        topics::TopicTableModel model(nullptr);
-        model.setRows(topics.topics);
+        topics::TopicTableModel model;
+        model.setTopics(topics.topics);
         QCOMPARE(model.index(0, topics::TopicTableModel::RetentionColumn).data().toString(), QStringLiteral("7 days"));
         auto none = clusterOf({1}, 1, {1});
         none.topics.clear();
@@ -370,14 +370,13 @@ private slots:
     /// Models without a session are empty and sound; with one they follow it.
     void modelsAreSound() {
         ClusterSession session({});
-        topics::TopicTableModel topicRows(&session);
+        topics::TopicTableModel topicRows;
         topics::PartitionTableModel partitionRows(&session);
         groups::GroupTableModel groupRows(&session);
         groups::GroupPartitionTableModel groupPartitions(&session);
         groups::GroupMemberTableModel members(&session);
-        topics::TopicTableModel alone(nullptr);
         for (QAbstractItemModel* model : std::initializer_list<QAbstractItemModel*>{
-                 &topicRows, &partitionRows, &groupRows, &groupPartitions, &members, &alone}) {
+                 &topicRows, &partitionRows, &groupRows, &groupPartitions, &members}) {
             QAbstractItemModelTester tester(model, QAbstractItemModelTester::FailureReportingMode::QtTest);
             QCOMPARE(model->rowCount(), 0);
             QVERIFY(model->columnCount() > 0);
@@ -387,13 +386,12 @@ private slots:
     }
 
     void rowsSayWhatTheyKnow() {
-        struct Rows : topics::TopicTableModel {
-            Rows() : TopicTableModel(nullptr) {}
-        } model;
+        using Rows = topics::TopicTableModel;
+        Rows model;
         QAbstractItemModelTester tester(&model, QAbstractItemModelTester::FailureReportingMode::QtTest);
         ClusterView view;
         view.setMetadata(clusterOf({1, 3}, 6, {1, 3}), 0);
-        model.setRows(view.topics(0).topics);
+        model.setTopics(view.topics(0).topics);
         QCOMPARE(model.index(0, Rows::StateColumn).data().toString(),
                  QStringLiteral("6 under-replicated partition(s)"));
         QCOMPARE(model.index(0, Rows::StateColumn).data(StateRole).toString(), QStringLiteral("warning"));

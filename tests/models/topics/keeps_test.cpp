@@ -31,7 +31,7 @@ private slots:
     }
 
     void inOrder() {
-        topics::TopicTableModel model(nullptr);
+        topics::TopicTableModel model;
         QList<session::Topic> rows;
         for (const auto& [name, retention] :
              {std::pair(u"compacted"_s, TopicRetention{u"compact"_s, u"604800000"_s, u"-1"_s}),
@@ -45,7 +45,7 @@ private slots:
         }
         rows.prepend(session::Topic{}); // not known
         rows.first().name = u"unknown"_s;
-        model.setRows(rows);
+        model.setTopics(rows);
         double before = -1e9;
         for (int row = 0; row < model.rowCount(); ++row) {
             const double value = model.index(row, topics::TopicTableModel::RetentionColumn).data(SortRole).toDouble();

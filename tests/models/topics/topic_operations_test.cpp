@@ -226,6 +226,39 @@ private slots:
         QCOMPARE(largest[u"messages"][u"value"].toInt(), 50);
         QVERIFY(largest[u"bytes"][u"value"].toInt() > 50'000);
     }
+
+    void theListTellsHowTopicsAreUsed() {
+        constexpr qint64 kTwoDaysMs = 2LL * 86'400'000;
+        QVERIFY(m_rig->create(u"use-empty"_s) && m_rig->create(u"use-old"_s, "2") && m_rig->create(u"use-purged"_s));
+        QVERIFY(m_rig->write(u"use-old"_s, 100, kTwoDaysMs) && m_rig->write(u"use-purged"_s, 1));
+        QVERIFY(m_rig->run(u"topic purge", {{"topic", "use-purged"}}));
+        const QJsonValue topics = m_rig->json(u"topic list", {{"pattern", "use-*"}, {"use", "true"}}).value(u"topics");
+        const QJsonValue empty = topics[0];
+        QVERIFY(empty[u"lastWrite"][u"value"].isNull() && empty[u"lastWrite"][u"certainty"] == u"exact"_s);
+        QCOMPARE(empty[u"readers"][u"value"], QJsonValue(QJsonArray()));
+        const QJsonValue old = topics[1];
+        const auto written = QDateTime::fromString(old[u"lastWrite"][u"value"].toString(), Qt::ISODateWithMs);
+        QCOMPARE(written.msecsTo(QDateTime::currentDateTime()) / 3'600'000, 48);
+        QCOMPARE(old[u"format"][u"value"].toString(), u"text"_s);
+        QCOMPARE(topics[2][u"lastWrite"][u"certainty"].toString(), u"unknown"_s);
+    }
+
+    void aPatternTakesOnlyWhatItsPlanLists() {
+        for (const auto* name : {"pat-1", "pat-2", "pat-connect-offsets", "pat-store-changelog", "other-pat-1"})
+            QVERIFY(m_rig->create(QString::fromLatin1(name)));
+        QVERIFY(m_rig->plan(u"topic delete", {{"topic", "__*"}}).error().code == models::ErrorCode::NotFound);
+        QVERIFY(m_rig->plan(u"topic purge", {{"topic", "no-such-*"}}).error().code == models::ErrorCode::NotFound);
+        QCOMPARE(m_rig->plan(u"topic delete", {{"topic", "pat-*-changelog"}}).value().target, u"pat-store-changelog"_s);
+        QCOMPARE(m_rig->plan(u"topic set", {{"topic", "pat-?"}, {"setting", "retention.ms=9d"}}).value().target,
+                 u"pat-1, pat-2"_s);
+        const auto plan = m_rig->plan(u"topic delete", {{"topic", "pat-*"}}).value();
+        QCOMPARE(plan.target, u"pat-1, pat-2"_s);
+        QVERIFY(m_rig->create(u"pat-3"_s));
+        QVERIFY(m_rig->apply(plan).value().seen);
+        const QJsonValue left = m_rig->json(u"topic list", {{"pattern", "pat-*"}}).value(u"topics");
+        QCOMPARE(left.toArray().size(), 3);
+        QCOMPARE(left[0][u"name"].toString(), u"pat-3"_s);
+    }
 };
 
 SAMSA_TEST(TopicOperationsTest)

@@ -208,6 +208,34 @@ private slots:
         QTRY_COMPARE(state(), u"state unknown"_s);
     }
 
+    void theFilterTakesPatternsAndIgnoresReaders() {
+        session::TopicsSnapshot topics;
+        for (const auto& name : {u"my-test-1"_s, u"orders"_s, u"test-1"_s}) {
+            topics.rowOfName.insert(name, static_cast<int>(topics.topics.size()));
+            topics.topics.emplaceBack().name = name;
+        }
+        session::GroupsSnapshot groups;
+        groups.groups.emplaceBack().id = u"test-reader"_s;
+        groups.groups.first().partitions.append(
+            {.partition = {u"orders"_s, 0}, .committed = 5, .memberId = {}, .clientId = {}, .host = {}});
+        SessionFiller::show(*m_session, {}, topics, groups, 1);
+        m_page->open({u"payments"_s, u"topics"_s, {}, {}});
+        const auto readers = [this](int row) {
+            return list()->model()->index(row, models::topics::TopicTableModel::ReadersColumn).data().toString();
+        };
+        QTRY_COMPARE(readers(1), u"test-reader"_s);
+        QCOMPARE(readers(0), u"no group"_s);
+        groups.completeness = Certainty::atLeast(u"broker 2 does not answer"_s);
+        SessionFiller::show(*m_session, {}, topics, groups, 2);
+        QTRY_COMPARE(readers(0), u"\u2013"_s);
+
+        list()->setFilterText(u"test"_s);
+        QTRY_COMPARE(list()->shownCount(), 2);
+        list()->setFilterText(u"Test-*"_s);
+        QTRY_COMPARE(list()->shownCount(), 1);
+        QCOMPARE(list()->model()->index(0, 0).data().toString(), u"test-1"_s);
+    }
+
     void aTopicMadeDuringARestartGetsAllItsReplicas() {
         session::BrokersSnapshot brokers;
         for (const int id : {1, 2, 3}) {
