@@ -97,7 +97,7 @@ if(SAMSA_BUILD_DESKTOP)
     LINKS models_serdes models_workbench Qt6::Core)
 
   samsa_qt_library(app_demo_workbench
-    SOURCES demo/held_group.cpp demo/past_writer.cpp demo/queue.cpp demo/workbench_target.cpp
+    SOURCES demo/held_group.cpp demo/past_writer.cpp demo/queue.cpp demo/sample_access.cpp demo/workbench_target.cpp
     LINKS app_common app_demo models_client models_registry PkgConfig::RDKAFKA models_wire)
   target_link_libraries(samsa-demo PRIVATE app_demo_workbench)
 

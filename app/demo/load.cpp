@@ -46,6 +46,8 @@ public:
             return;
         m_stories.emplace(m_shop);
         m_topics.insert(m_topics.end(), std::begin(kStoryTopics), std::end(kStoryTopics));
+        if (options.registerSchema)
+            m_topics.push_back(kStockTopic);
         m_groups.push_back(kAccounting.name);
     }
 
@@ -189,17 +191,25 @@ private:
         return {};
     }
 
+    /// Nothing if the cluster has no registry, or if that refuses.
+    std::optional<int> schemaIdOf(const char* topic, const char* type, const char* schema) {
+        if (!m_options.registerSchema)
+            return std::nullopt;
+        const auto id = m_options.registerSchema(fmt::format("{}-value", topic), type, schema);
+        if (id)
+            return *id;
+        notice(fmt::format("the topic {} gets no schema: {}", topic, id.error().message));
+        return std::nullopt;
+    }
+
     Result<void> setUpStories() {
-        std::optional<int> schemaId;
-        if (m_options.registerSchema) {
-            if (const auto id = m_options.registerSchema(fmt::format("{}-value", kRefunds), kRefundSchema))
-                schemaId = *id;
-            else
-                notice(fmt::format("refunds are written without a schema: {}", id.error().message));
-        }
+        const SchemaIds schemaIds{schemaIdOf(kRefunds, "JSON", kRefundSchema),
+                                  schemaIdOf(kStock, "AVRO", kStockSchema)};
+        if (const auto added = m_options.addAccess ? m_options.addAccess() : Result<void>(); !added)
+            notice(fmt::format("the shop's users and ACLs are incomplete: {}", added.error().message));
         common::Properties properties = common();
         properties.insert(properties.end(), m_options.properties.begin(), m_options.properties.end());
-        return m_stories->setUp(properties, schemaId, [this, schemaId] { writePast(schemaId); });
+        return m_stories->setUp(properties, schemaIds, [&] { writePast(schemaIds.refunds); });
     }
 
     void writePast(std::optional<int> schemaId) {

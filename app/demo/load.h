@@ -45,8 +45,11 @@ struct LoadOptions {
     bool stories = false; ///< See stories.h.
     /// Gives the stories a past, as past_writer.h describes. Without it, they begin in the present.
     std::function<broker::Result<void>(const PastOptions&)> writePast;
-    /// Registers a JSON Schema and returns its ID. Null if the cluster has no registry.
-    std::function<broker::Result<int>(const std::string& subject, const std::string& schema)> registerSchema;
+    /// Registers a schema of the type JSON or AVRO, and returns its ID. Null if the cluster has no registry.
+    std::function<broker::Result<int>(const std::string& subject, const char* type, const std::string& schema)>
+        registerSchema;
+    /// Gives the stories users and ACLs, as sample_access.h describes. It may be null.
+    std::function<broker::Result<void>()> addAccess;
     /// While it is set, the shop produces nothing. The consumers stay in their groups. It may be null.
     const std::atomic<bool>* paused = nullptr;
 };

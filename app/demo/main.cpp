@@ -155,8 +155,8 @@ int runDemo(int argc, char** argv) {
                    "name of the connection, when the cluster is marked production or read-only in the window");
     app.add_flag(
         "--stories", options.stories,
-        "on a local cluster: add dead letters, a stuck group and a topic to compact, and limit the topics' size; "
-        "at a rate of up to 15, new topics also get six hours of history");
+        "on a local cluster: add dead letters, a stuck group, a topic to compact, an Avro topic, users and ACLs, "
+        "and limit the topics' size; at a rate of up to 15, new topics also get six hours of history");
     app.add_flag("--pausable", pausable, "obey the lines 'pause' and 'resume' on standard input");
     app.add_flag("--json", json, "print JSON, one object per line");
     app.add_option("--report-fd", reportFd,

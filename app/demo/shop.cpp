@@ -12,12 +12,6 @@ namespace app::demo {
 
 namespace {
 
-struct Article {
-    const char* sku;
-    const char* name;
-    int cents;
-};
-
 constexpr Article kArticles[] = {
     {"LAMP-0211", "Desk lamp, brass", 8900},         {"CHR-4410", "Oak chair", 24900},       {"MUG-0007", "Stoneware mug", 1450},
     {"RUG-1180", "Wool rug 160 x 230", 39900},       {"SHLF-332", "Wall shelf, walnut", 11900}, {"CLK-0090", "Kitchen clock", 4590},
@@ -48,6 +42,10 @@ std::string money(std::int64_t cents) { return fmt::format("{}.{:02}", cents / 1
 std::vector<std::pair<const char*, std::string>> shopHeaders(const char* type, const char* source,
                                                              const std::string& traceId) {
     return {{"event-type", type}, {"source", source}, {"trace-id", traceId}, {"content-type", "application/json"}};
+}
+
+std::span<const Article> shopArticles() {
+    return kArticles;
 }
 
 Shop::Shop(std::uint64_t seed)

@@ -8,6 +8,7 @@
 #include <optional>
 #include <queue>
 #include <random>
+#include <span>
 #include <string>
 #include <utility>
 #include <vector>
@@ -29,6 +30,13 @@ struct Message {
 /// The headers that every message of the shop begins with.
 std::vector<std::pair<const char*, std::string>> shopHeaders(const char* type, const char* source,
                                                              const std::string& traceId);
+
+struct Article {
+    const char* sku;
+    const char* name;
+    int cents;
+};
+std::span<const Article> shopArticles();
 
 class Shop {
 public:

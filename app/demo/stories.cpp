@@ -135,9 +135,9 @@ private:
     common::Handle m_reader;
 };
 
-broker::Result<void> Stories::setUp(const common::Properties& properties, std::optional<int> schemaId,
+broker::Result<void> Stories::setUp(const common::Properties& properties, const SchemaIds& schemaIds,
                                     const std::function<void()>& writePast) {
-    m_schemaId = schemaId;
+    m_schemaId = schemaIds.refunds;
     auto clients = TRY(Clients::open(properties));
     for (const auto& limit : kSizeLimits)
         TRY(limitSize(clients.admin(), limit));
@@ -151,6 +151,8 @@ broker::Result<void> Stories::setUp(const common::Properties& properties, std::o
         TRY(clients.write(customerHistory(m_shop, wallMs())));
         TRY(clients.write({newCustomer(m_shop)}));
     }
+    if (schemaIds.stock && TRY(clients.rangeOf(kStock)).size() == 0)
+        TRY(clients.write(stockLevels(m_shop, *schemaIds.stock)));
     writePast();
     TRY(setUpDeadLetters(clients));
     return setUpRefunds(clients);

@@ -5,6 +5,7 @@
 // - `accounting` is stuck on a refund that it cannot read. Refunds have a schema, and retention never deletes them.
 //   It keeps up with shipments, which shows within a minute that it is stuck and does not just commit rarely.
 // - `customers` has ten values for each key, and is not compacted.
+// - With a registry, `stock` holds Avro. It allows unclean elections, for the review to find.
 // - The topics that keep growing get a limit on their size.
 //
 // On a new cluster, the dead letters and the refunds are part of the past (past.h).
@@ -20,6 +21,13 @@ namespace app::demo {
 
 inline constexpr WantedTopic kStoryTopics[] = {
     {kDeadOrders, 1}, {kCustomers, 1, {"segment.ms", "3600000"}}, {kRefunds, 1, {"retention.ms", "-1"}}};
+inline constexpr WantedTopic kStockTopic{kStock, 1, {"unclean.leader.election.enable", "true"}};
+
+/// The schemas that the registry has taken.
+struct SchemaIds {
+    std::optional<int> refunds;
+    std::optional<int> stock;
+};
 
 /// No more refunds are granted once their topic has so many.
 inline constexpr std::int64_t kRefundsMax = 10'000;
@@ -44,7 +52,7 @@ public:
 
     /// Limits and fills the topics, which must exist. `writePast` is called once the limits are set, and may start the
     /// groups. What it does not write is added in the present.
-    broker::Result<void> setUp(const common::Properties& properties, std::optional<int> schemaId,
+    broker::Result<void> setUp(const common::Properties& properties, const SchemaIds& schemaIds,
                                const std::function<void()>& writePast);
     /// The payments of orders that were sent again and, unless the load is paused, the next refund.
     std::vector<Message> due(std::int64_t nowMs, bool isPaused);

@@ -18,6 +18,19 @@ std::string bigEndian(std::int64_t number, int bytes) {
     return text;
 }
 
+/// Avro writes twice a number that is not negative, in groups of seven bits with the lowest first.
+std::string avroCount(std::size_t count) {
+    constexpr std::size_t kGroup = 128;
+    std::string bytes;
+    for (count *= 2; count >= kGroup; count /= kGroup)
+        bytes += static_cast<char>(kGroup + count % kGroup);
+    return bytes + static_cast<char>(count);
+}
+
+std::string avroString(const std::string& text) {
+    return avroCount(text.size()) + text;
+}
+
 Message customerUpdate(Shop& shop, int customer, int version) {
     static constexpr const char* cities[] = {"Hamburg", "Lyon", "Utrecht", "Gdansk", "Turin", "Valencia", "Graz"};
     const int points = version * (40 + customer % 90);
@@ -71,6 +84,19 @@ std::vector<Message> customerHistory(Shop& shop, std::int64_t nowMs) {
 
 Message newCustomer(Shop& shop) {
     return customerUpdate(shop, kKnownCustomers, 0);
+}
+
+std::vector<Message> stockLevels(Shop& shop, int schemaId) {
+    std::vector<Message> levels;
+    for (const Article& article : shopArticles()) {
+        const std::size_t available = 12 + levels.size() * 67 % 240;
+        levels.push_back({kStock, article.sku,
+                          bigEndian(schemaId, kSchemaPrefixBytes) + avroString(article.sku) + avroString(article.name) +
+                              avroCount(available) + avroCount(available / 9),
+                          shopHeaders("stock.counted", "warehouse", shop.traceId())});
+        levels.back().headers.back().second = "application/avro";
+    }
+    return levels;
 }
 
 Message refund(Shop& shop, std::int64_t number, std::optional<int> schemaId) {

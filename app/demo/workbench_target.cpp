@@ -5,6 +5,7 @@
 #include "app/common/terminal.h"
 #include "app/demo/past_writer.h"
 #include "app/demo/queue.h"
+#include "app/demo/sample_access.h"
 #include "app/demo/target.h"
 #include "models/client/platform_settings.h"
 #include "models/client/properties_file.h"
@@ -66,11 +67,11 @@ Result<common::Properties> prepareClients(const client::ClientConfig& config) {
     return all;
 }
 
-broker::Result<int> registerJsonSchema(const client::ClientConfig& config, const std::string& subject,
-                                       const std::string& schema) {
+broker::Result<int> registerSchema(const client::ClientConfig& config, const std::string& subject, const char* type,
+                                   const std::string& schema) {
     constexpr std::chrono::seconds kPatience{10};
     registry::RegistryConnection connection(config, kPatience, std::chrono::milliseconds(200), -1);
-    const QJsonObject body{{u"schemaType"_s, u"JSON"_s}, {u"schema"_s, QString::fromStdString(schema)}};
+    const QJsonObject body{{u"schemaType"_s, QLatin1String(type)}, {u"schema"_s, QString::fromStdString(schema)}};
     // Registering a schema twice returns the same ID, so the request may be repeated.
     const auto response = connection.send(
         {u"/subjects/%1/versions"_s.arg(QString::fromStdString(subject)), "POST", QJsonDocument(body).toJson()},
@@ -129,9 +130,10 @@ int Target::open(TargetOptions wanted, LoadOptions& options) {
     if (info.local) {
         options.startQueue = [config = info.config] { return startQueue(config); };
         options.writePast = std::bind_front(writePast, info.config);
+        options.addAccess = std::bind_front(addSampleAccess, info.config);
     }
     if (info.config.properties.contains(u"schema.registry.url"_s))
-        options.registerSchema = std::bind_front(registerJsonSchema, info.config);
+        options.registerSchema = std::bind_front(registerSchema, info.config);
     options.mayWrite = [target = state->cluster.get(),
                         unlock = QString::fromStdString(wanted.unlock)]() -> broker::Result<void> {
         if (const auto passed = common::passLock(*target, unlock); !passed)

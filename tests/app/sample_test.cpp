@@ -94,6 +94,22 @@ void checkThePast() {
     QVERIFY(eventsOf(u"billing"_s).isEmpty());
 }
 
+void checkWhatTheReviewFinds() {
+    const QString users = samsa(u"user list -c demo"_s);
+    QVERIFY(users.contains(u"billing") && users.contains(u"warehouse") && users.contains(u"reporting"));
+    QVERIFY(samsa(u"search -t stock -c demo --where value.available=79"_s).contains(u"Oak chair"));
+
+    const auto output = runLine(QStringLiteral(SAMSA_TEST_PROGRAM), u"review -c demo --json"_s);
+    QStringList subjects;
+    for (const auto& finding : QJsonDocument::fromJson(output.out.c_str()).object().value(u"findings").toArray())
+        subjects += finding[u"subjects"].toVariant().toStringList();
+    for (const auto& planted : {u"stock"_s, u"User:reporting"_s, u"User:old-importer"_s})
+        QVERIFY2(subjects.contains(planted), output.out.c_str());
+    QVERIFY2(!subjects.contains(u"User:billing"_s), output.out.c_str());
+    for (const int broker : {1, 2, 3}) // The first steps promise that any broker can be killed.
+        QTRY_VERIFY_WITH_TIMEOUT(!samsa(u"broker check-stop %1 -c demo"_s.arg(broker)).isEmpty(), kWaitMs);
+}
+
 QAbstractButton* shownButton(QWidget& in, const QString& name) {
     for (auto* button : in.findChildren<QAbstractButton*>())
         if (button->isVisible() && button->accessibleName() == name)
@@ -165,6 +181,7 @@ private slots:
         const auto cluster = *desk.services->local.cluster(u"demo"_s);
         QCOMPARE(desk.main().place().view.value(u"period"_s), u"6h"_s);
         checkThePast();
+        checkWhatTheReviewFinds();
 
         QVERIFY(shownButton(desk.main(), u"Sample stories"_s));
         const auto* menu = QMenu::menuInAction(desk.window->sample().footActions(u"local:demo"_s).first());
@@ -251,6 +268,7 @@ private slots:
         QVERIFY(load.progress().order > *std::ranges::max_element(shipped));
         QCOMPARE(keysOf(desk, u"orders.DLT"_s).size(), 12);
         QCOMPARE(keysOf(desk, u"customers"_s).size(), 300);
+        QCOMPARE(keysOf(desk, u"stock"_s).size(), 12);
         auto* const session = desk.services->session(u"local:demo"_s);
         QTRY_COMPARE_WITH_TIMEOUT(models::diagnosis::statusOf(*session, groupOf(u"accounting"_s)).name, u"stalled"_s,
                                   kWaitMs);
