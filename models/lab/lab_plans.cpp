@@ -5,6 +5,7 @@
 #include "models/lab/engine_sentences.h"
 #include "models/lab/lab_access.h"
 #include "models/lab/lab_text.h"
+#include "models/localcluster/broker_action.h"
 #include "models/localcluster/reset_rule.h"
 
 #include <QJsonArray>
@@ -26,7 +27,16 @@ Result<qint64> wholeNumberOf(const QString& word, const QString& what) {
     return number;
 }
 
-Result<Plan> planFault(const LabAction& action, const LabCall& call) {
+/// The brokers that a fault stops, for a moment or until it is healed.
+QList<int> brokersStoppedBy(const QJsonObject& fault) {
+    QList<int> brokers;
+    if (QStringList{u"kill"_s, u"pause"_s, u"restart"_s}.contains(fault[u"verb"].toString()))
+        for (const QJsonValue id : fault[u"brokers"].toArray())
+            brokers.append(id.toInt());
+    return brokers;
+}
+
+Result<Plan> planFault(const LabAction& action, const LabCall& call, const operations::Context& context) {
     const auto fault = TRY(callLab(action.cluster, u"check-fault"_s, call.arguments));
     Plan plan;
     plan.title = translated(Phrase::Fault, fault[u"title"].toString());
@@ -42,6 +52,8 @@ Result<Plan> planFault(const LabAction& action, const LabCall& call) {
         plan.safety = Safety::Disruptive;
         plan.losses.append(LabText::tr("Messages that only the leader has are lost."));
     }
+    if (const auto stopped = brokersStoppedBy(fault); !stopped.isEmpty())
+        localcluster::previewStop(action.cluster, stopped, context, plan);
     return plan;
 }
 
@@ -242,11 +254,11 @@ Result<Plan> planSweep(const LabAction& action, const LabCall& call) {
     return plan;
 }
 
-Result<Plan> planOfKind(const LabAction& action, const LabCall& call) {
+Result<Plan> planOfKind(const LabAction& action, const LabCall& call, const operations::Context& context) {
     using Kind = LabAction::Kind;
     switch (action.kind) {
     case Kind::Fault:
-        return planFault(action, call);
+        return planFault(action, call, context);
     case Kind::Heal:
         return planHeal(action, call);
     case Kind::LikeKafka:
@@ -322,7 +334,7 @@ Result<LabCall> callOf(const LabAction& action, operations::Context& context) {
 
 Result<Plan> planLabAction(const LabAction& action, operations::Context& context) {
     const auto call = TRY(callOf(action, context));
-    Plan plan = TRY(planOfKind(action, call));
+    Plan plan = TRY(planOfKind(action, call, context));
     if (plan.target.isEmpty())
         plan.target = action.cluster;
     plan.expectation = operations::fingerprint(QStringList{u"lab"_s, action.cluster, call.name} + action.words);

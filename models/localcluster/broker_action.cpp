@@ -1,6 +1,7 @@
 #include "models/localcluster/broker_action.h"
 
 #include "models/localcluster/local_control.h"
+#include "models/localcluster/stop_preview.h"
 #include "models/localcluster/text.h"
 #include "models/operations/operation.h"
 
@@ -125,8 +126,7 @@ operations::Plan planBrokerAction(const BrokerAction& action, const QString& sta
     };
     switch (action.kind) {
     case Kind::Kill:
-        plan.consequences.append(
-            Text::tr("Ends the process immediately, like kill -9. Other brokers take over its partitions."));
+        plan.consequences.append(Text::tr("Ends the process immediately, like kill -9."));
         undoBy(Kind::Start, Text::tr("Start it again."));
         plan.headline = Text::tr("Broker %1 will stop at once.").arg(action.broker);
         break;
@@ -152,9 +152,41 @@ operations::Plan planBrokerAction(const BrokerAction& action, const QString& sta
     return plan;
 }
 
+void previewStop(const QString& cluster, const QList<int>& brokers, const operations::Context& context,
+                 operations::Plan& plan) {
+    const auto control = context.backend<LocalControl>();
+    const auto preview = context.backend<StopPreview>();
+    if (!control || !preview)
+        return;
+    const auto nodes = (*control)->status(cluster).value_or(LocalCluster()).nodes;
+    if (nodes.size() < 2) // Nobody expects a cluster to outlast its only broker.
+        return;
+    QList<int> down;
+    qsizetype votersUp = 0;
+    auto config = context.cluster().config;
+    QStringList servers = config.bootstrapServers.split(u',');
+    for (const auto& node : nodes) {
+        if (node.state == NodeState::Running) {
+            votersUp += node.controller ? 1 : 0;
+            continue;
+        }
+        down.append(node.id);
+        // A paused broker accepts connections, and would keep every request waiting.
+        servers.removeIf([&node](const QString& server) { return server.endsWith(u":%1"_s.arg(node.port)); });
+    }
+    config.bootstrapServers = servers.join(u',');
+    if (2 * votersUp <= std::ranges::count(nodes, true, &LocalNode::controller))
+        plan.consequences.append(Text::tr("The cluster has no quorum, so no other broker can take over."));
+    else
+        (*preview)->describe(config, brokers, down, plan);
+}
+
 Result<operations::Plan> BrokerAction::plan(operations::Context& context) const {
     const auto state = TRY(brokerState(*this, context));
-    return planBrokerAction(*this, QLatin1String(stateName(state)));
+    auto plan = planBrokerAction(*this, QLatin1String(stateName(state)));
+    if (state == NodeState::Running && (kind == Kind::Kill || kind == Kind::Pause || kind == Kind::Restart))
+        previewStop(cluster, {broker}, context, plan);
+    return plan;
 }
 
 Result<QString> BrokerAction::apply(const client::ApprovedPlan& approved, operations::Context& context) const {

@@ -17,4 +17,8 @@ struct BrokerAction {
 /// The plan for a broker whose state is known. `state` is untranslated, as `samsa cluster status` prints it: "running".
 operations::Plan planBrokerAction(const BrokerAction& action, const QString& state);
 
+/// Adds to a plan which partitions would fail if these brokers of a local cluster stopped.
+void previewStop(const QString& cluster, const QList<int>& brokers, const operations::Context& context,
+                 operations::Plan& plan);
+
 } // namespace models::localcluster

@@ -1,6 +1,7 @@
 #include "models/maintenance/broker_tables.h"
 
 #include "models/maintenance/cells.h"
+#include "models/maintenance/stop_forecast.h"
 #include "models/maintenance/text.h"
 
 #include <set>
@@ -12,7 +13,6 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr double kNearlyFull = 0.9;
-constexpr qint64 kSilentVoterMs = 5000; ///< voters fetch at least twice a second
 const QString kMetadataVersion = u"metadata.version"_s;
 
 qint64 usedBytes(const client::LogDirectory& directory) {
@@ -157,7 +157,7 @@ PlainTable quorumTable(const BrokerReport& report) {
                       {u"fetched"_s, Text::tr("Last fetch"), true},
                       {u"endpoints"_s, Text::tr("Endpoints")}}};
     for (const auto& each : report.quorum.value_or(QList<client::QuorumMember>())) {
-        const bool silent = !each.leader && (each.lag < 0 || each.silentMs > kSilentVoterMs);
+        const bool silent = !followsQuorum(each);
         table.rows.append(
             {(each.voter ? u"voter "_s : u"observer "_s) + QString::number(each.id),
              {idCell(each.id),

@@ -247,6 +247,28 @@ void warnOfRisks(const client::Assignment& targets, const Placement& placement, 
                                  .arg(changes::someOf(tight)));
 }
 
+/// Kafka caps min.insync.replicas at the number of replicas, and counts new ones before they are in sync.
+void warnOfBlockedWrites(const client::Assignment& targets, const Placement& placement,
+                         wire::MaintenanceClient& cluster, Plan& plan) {
+    QMap<QString, qsizetype> fewest; // The topics whose partitions get new replicas, and how many they have now.
+    for (const auto& [partition, replicas] : targets.asKeyValueRange()) {
+        const auto& before = placement.original(partition).replicas;
+        if (!std::ranges::all_of(replicas, [&before](int id) { return before.contains(id); }))
+            fewest.insert(partition.topic, std::min(before.size(), fewest.value(partition.topic, before.size())));
+    }
+    const QString setting = u"min.insync.replicas"_s;
+    const auto configs = cluster.topicConfigs(fewest.keys(), {setting}).value_or(wire::MaintenanceClient::Configs());
+    QStringList blocked;
+    for (const auto& [topic, count] : fewest.asKeyValueRange())
+        for (const auto& entry : configs.value(topic).value_or(QList<client::ConfigEntry>()))
+            if (entry.name == setting && entry.value.value_or(QString()).toInt() > count)
+                blocked.append(topic);
+    if (!blocked.isEmpty())
+        plan.warnings.append(Text::tr("Until the new replicas have caught up, too few are in sync for "
+                                      "min.insync.replicas, so producers with acks=all have to wait: %1.")
+                                 .arg(changes::someOf(blocked)));
+}
+
 QString moveExpectation(const client::Assignment& present) {
     QStringList facts{u"move"_s};
     for (const auto& [partition, replicas] : present.asKeyValueRange())
@@ -349,6 +371,7 @@ Result<Plan> MovePartitions::plan(Context& context) const {
     }
     describeBalance(loads, placement, traffic.known, plan);
     warnOfRisks(decided.targets, placement, *cluster, plan);
+    warnOfBlockedWrites(decided.targets, placement, *cluster, plan);
     assumeTopicsOf(decided.targets.keys(), layout.metadata, plan);
     if (coversAll && goal == Goal::OffBroker && !layout.hidden.contains(value))
         plan.warnings.append(Text::tr("Broker %1 does not report its log directories. If it holds the only replica of "

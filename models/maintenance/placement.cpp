@@ -60,13 +60,20 @@ int Placement::rackCount(const QList<int>& replicas) const {
     return static_cast<int>(racks.size());
 }
 
+int Placement::rackMates(const QList<int>& replicas, int broker) const {
+    const QString rack = m_racks.value(broker);
+    const auto isThere = [&](int id) { return id != broker && m_racks.value(id) == rack; };
+    return rack.isEmpty() ? 0 : static_cast<int>(std::ranges::count_if(replicas, isThere));
+}
+
 int Placement::bestAddition(const QList<int>& replicas, int excluded) const {
     auto candidates = m_racks.keys();
     candidates.removeIf([&](int id) { return id == excluded || replicas.contains(id); });
     if (candidates.isEmpty())
         return -1;
     return std::ranges::min(candidates, {}, [&](int id) {
-        return std::tuple(-rackCount(replicas + QList{id}), m_loads[id].replicas, m_loads[id].bytes);
+        return std::tuple(-rackCount(replicas + QList{id}), rackMates(replicas, id), m_loads[id].replicas,
+                          m_loads[id].bytes);
     });
 }
 
@@ -155,6 +162,23 @@ Result<void> Placement::setReplicationFactor(int factor, const QStringList& topi
         place(*partition, replicas);
     }
     return {};
+}
+
+QList<int> Placement::spreadOverRacks(const client::TopicPartition& name) {
+    auto& partition = m_partitions.at(name);
+    for (;;) {
+        auto replicas = partition.replicas;
+        // Of the replicas in the fullest rack, the last one leaves, so that the preferred leader stays.
+        const int leaving =
+            std::ranges::max(replicas | std::views::reverse, {}, [&](int id) { return rackMates(replicas, id); });
+        const auto position = replicas.indexOf(leaving);
+        replicas.removeAt(position);
+        const int joining = bestAddition(replicas, leaving);
+        if (joining < 0 || rackMates(replicas, joining) >= rackMates(replicas, leaving))
+            return partition.replicas;
+        replicas.insert(position, joining);
+        place(partition, replicas);
+    }
 }
 
 Result<void> Placement::assign(const client::Assignment& targets) {

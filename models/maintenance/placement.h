@@ -30,6 +30,9 @@ public:
     /// Until it has its share of the replicas.
     Result<void> moveOnto(int broker, const QStringList& topics);
     Result<void> setReplicationFactor(int factor, const QStringList& topics);
+    /// Until no rack holds two more of the partition's replicas than a rack that has a broker to spare. Returns the
+    /// replicas. The partition must exist.
+    QList<int> spreadOverRacks(const client::TopicPartition& partition);
     Result<void> assign(const client::Assignment& targets);
 
     /// The partitions that are no longer where they were.
@@ -48,6 +51,8 @@ private:
     /// Largest first, so that the small ones even things out.
     std::vector<Partition*> partitionsOf(const QStringList& topics);
     void place(Partition& partition, const QList<int>& replicas);
+    /// How many of the other replicas are in the broker's rack.
+    [[nodiscard]] int rackMates(const QList<int>& replicas, int broker) const;
     /// The best broker to join `replicas`; -1 = there is none.
     [[nodiscard]] int bestAddition(const QList<int>& replicas, int excluded) const;
     bool handOver(Partition& partition, int broker);

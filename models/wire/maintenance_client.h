@@ -39,6 +39,8 @@ public:
 
     // maintenance_replicas.cpp
     virtual Result<client::OngoingMoves> moves();
+    /// The eligible leader replicas of the partitions that have any. Unsupported before Kafka 3.8.
+    Result<QHash<client::TopicPartition, QList<int>>> eligibleReplicas(const QStringList& topics);
     /// An empty list of replicas cancels the partition's move.
     Result<void> reassign(const Approved& plan, const client::Assignment& targets);
     Result<void> moveToDirectories(const Approved& plan, int broker,

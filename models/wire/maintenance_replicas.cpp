@@ -3,6 +3,8 @@
 #include "embedded-broker/protocol/messages/alter_partition_reassignments_response.h"
 #include "embedded-broker/protocol/messages/alter_replica_log_dirs_request.h"
 #include "embedded-broker/protocol/messages/alter_replica_log_dirs_response.h"
+#include "embedded-broker/protocol/messages/describe_topic_partitions_request.h"
+#include "embedded-broker/protocol/messages/describe_topic_partitions_response.h"
 #include "embedded-broker/protocol/messages/elect_leaders_request.h"
 #include "embedded-broker/protocol/messages/elect_leaders_response.h"
 #include "embedded-broker/protocol/messages/incremental_alter_configs_request.h"
@@ -40,6 +42,28 @@ Result<client::OngoingMoves> MaintenanceClient::moves() {
                     move.to.append(id);
             }
         }
+    return all;
+}
+
+Result<QHash<client::TopicPartition, QList<int>>> MaintenanceClient::eligibleReplicas(const QStringList& topics) {
+    QHash<client::TopicPartition, QList<int>> all;
+    protocol::DescribeTopicPartitionsRequest request;
+    for (const auto& topic : topics)
+        request.topics.emplace_back().name = topic.toStdString();
+    while (!request.topics.empty()) { // A request without topics would describe all of them.
+        const auto page =
+            TRY(m_router.any<protocol::DescribeTopicPartitionsResponse>(request, Attempt::tr("metadata")));
+        for (const auto& topic : page.topics)
+            for (const auto& each : topic.partitions)
+                if (const auto& ids = each.eligibleLeaderReplicas; ids && !ids->empty())
+                    all.insert({QString::fromStdString(topic.name.value_or("")), each.partitionIndex},
+                               QList<int>(ids->begin(), ids->end()));
+        if (!page.nextCursor)
+            break;
+        request.cursor.emplace();
+        request.cursor->topicName = page.nextCursor->topicName;
+        request.cursor->partitionIndex = page.nextCursor->partitionIndex;
+    }
     return all;
 }
 

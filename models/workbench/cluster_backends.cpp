@@ -12,6 +12,8 @@
 #include "models/kubernetes/operator_guard.h"
 #include "models/localcluster/local_control.h"
 #include "models/localcluster/reset_rule.h"
+#include "models/localcluster/stop_preview.h"
+#include "models/maintenance/check_stop.h"
 #include "models/masking/saved_masks.h"
 #include "models/masking/stored_content.h"
 #include "models/mirrors/topic_reader.h"
@@ -94,6 +96,8 @@ void provideProfile(operations::Backends& backends, const Profile& profile) {
         return std::make_shared<localcluster::ResetRule>(
             [](const operations::Context& context) { return masking::mayStoreContent(context); });
     });
+    backends.provide<localcluster::StopPreview>(
+        [] { return std::make_shared<localcluster::StopPreview>(maintenance::describeStop); });
     provideOtherClusters(backends, profile);
     provideContentSweep(backends);
     backup::provideCopyOffer(backends);

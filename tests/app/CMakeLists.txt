@@ -138,6 +138,12 @@ if(TARGET samsa-commands AND TARGET samsa-broker)
   add_test(NAME app_runs_commands_test
     COMMAND "${SAMSA_PYTHON}" -B "${CMAKE_CURRENT_SOURCE_DIR}/runs/commands_test.py" "$<TARGET_FILE:samsa>")
   set_tests_properties(app_runs_model_test app_runs_commands_test PROPERTIES LABELS "cluster;slow" TIMEOUT 300)
+  if(UNIX) # It freezes brokers with a signal.
+    add_test(NAME app_stops_test
+      COMMAND "${SAMSA_PYTHON}" -B "${PROJECT_SOURCE_DIR}/tests/compatibility/workbench/stops/check.py")
+    set_tests_properties(app_stops_test PROPERTIES LABELS "cluster;slow" TIMEOUT 600
+      ENVIRONMENT "SAMSA=$<TARGET_FILE:samsa>")
+  endif()
   if(SAMSA_SANITIZE) # These tests start many commands, and a sanitized program is slow to start.
     set_tests_properties(app_grammar_test app_runs_model_test app_runs_commands_test PROPERTIES TIMEOUT 2400)
   endif()

@@ -56,6 +56,14 @@ private slots:
         QVERIFY(
             plan.warnings.join(u' ').contains(u"big-0. Their throttle on broker 1 changes from 20 kB/s to 50 MB/s"));
     }
+    void newReplicasOfASingleOneHoldUpWrites() {
+        const auto warnings = [this] {
+            return m_rig->plan("partition set-replicas", {{"topic", "orders"}, {"replicas", "3"}})->warnings.join(u' ');
+        };
+        QVERIFY(!warnings().contains(u"have to wait"));
+        m_rig->state.metadata.topics[1].partitions = {{0, 1, {1}, {1}}};
+        QVERIFY(warnings().contains(u"producers with acks=all have to wait: orders."));
+    }
     void samsasOwnLeftoverIsNoLimit() {
         const QList<ThrottleSetting> own{{{client::ResourceKind::Broker, u"1"_s}, kLeaderThrottle, u"1000"_s, {}},
                                          {{client::ResourceKind::Broker, u"1"_s}, kFollowerThrottle, u"1000"_s, {}}};

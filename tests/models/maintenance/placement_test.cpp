@@ -56,6 +56,15 @@ private slots:
             checkOneReplicaMoved(placement);
         }
     }
+    void spreadingEvensOutTheRacksAndKeepsTheLeader() {
+        auto metadata = threeBrokers({0, 1, {1, 2, 3, 4}, {1, 2, 3, 4}});
+        metadata.brokers.clear();
+        for (int id = 1; id <= 6; ++id)
+            metadata.brokers.append({id, {}, 0, id <= 3 ? u"east"_s : u"west"_s});
+        Placement placement(metadata, {});
+        QCOMPARE(placement.spreadOverRacks({u"a"_s, 0}), (QList{1, 2, 5, 4}));
+        QCOMPARE(placement.spreadOverRacks({u"a"_s, 0}), (QList{1, 2, 5, 4}));
+    }
     void aNewBrokerGetsItsShareOfItsRack() {
         for (unsigned seed = 0; seed < 30; ++seed) {
             auto placement = randomCluster(seed);
