@@ -2,7 +2,7 @@ samsa_qt_library(models_review
   SOURCES
     check_access.cpp
 
-    check_availability.cpp
+    check_availability.cpp check_outages.cpp replica_layout.cpp
 
     check_cleaning.cpp
 
