@@ -143,6 +143,7 @@ PartitionPast::PartitionPast(const PartitionEvidence& evidence, qint64 stepMs, b
     : m_log(&evidence.log)
     , m_partition(evidence.partition)
     , m_commits(evidence.commits())
+    , m_stepMs(stepMs)
     , m_isExact(isExact)
     , m_undated(undatedOffsets(evidence))
     , m_ends(past::knownEnds(*m_log, m_partition))
@@ -250,6 +251,20 @@ qint64 PartitionPast::resumedMs(qint64 fromMs, qint64 toMs) const {
             return commit->timeMs;
     }
     return 0;
+}
+
+std::optional<qint64> PartitionPast::fellBehindMs(qint64 aroundMs) const {
+    constexpr qint64 kStepsAround = 3, kInFlightMs = 8000;
+    const auto hasKeptUp = [this](const past::Commit& commit) {
+        return static_cast<double>(commit.offset) + 1 >= m_provenEnds.at(commit.timeMs - kInFlightMs);
+    };
+    const qint64 fromMs = aroundMs - kStepsAround * m_stepMs, toMs = aroundMs + kStepsAround * m_stepMs;
+    const auto first = std::ranges::lower_bound(m_commits, fromMs, {}, &past::Commit::timeMs);
+    const auto end = std::ranges::upper_bound(m_commits, toMs, {}, &past::Commit::timeMs);
+    const auto behind = std::find_if(std::reverse_iterator(end), std::reverse_iterator(first), hasKeptUp).base();
+    if (behind == first || behind == end || endsKnownSinceMs(std::prev(behind)->timeMs) == 0)
+        return std::nullopt;
+    return std::prev(behind)->timeMs;
 }
 
 } // namespace models::activity

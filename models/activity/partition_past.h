@@ -41,11 +41,14 @@ public:
     [[nodiscard]] bool mayHaveLostIn(qint64 fromMs, qint64 toMs) const;
     /// When the last pause ended in which messages waited, if that was within (fromMs, toMs]. Otherwise it is 0.
     [[nodiscard]] qint64 resumedMs(qint64 fromMs, qint64 toMs) const;
+    /// The time of the last commit that had kept up, if the group fell behind within a few steps of `aroundMs`.
+    [[nodiscard]] std::optional<qint64> fellBehindMs(qint64 aroundMs) const;
 
 private:
     const past::TopicLog* m_log;
     int m_partition;
     QList<past::Commit> m_commits;
+    qint64 m_stepMs;
     bool m_isExact;
     OffsetRanges m_undated;
     timeline::Trail m_ends;

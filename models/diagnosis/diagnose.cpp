@@ -365,7 +365,7 @@ void measureGroup(const Examination& examination, const QList<Reader>& readers, 
         else if (reader.trend == Trend::KeepingUp || reader.trend == Trend::Unclear)
             read += readRate(own, fromMs, history.nowMs);
         else
-            read += readRate(own, reader.fromMs, reader.toMs);
+            read += own.size() == reader.partitions.size() ? reader.read : readRate(own, reader.fromMs, reader.toMs);
     }
     diagnosis.readPerSecond = read;
 }

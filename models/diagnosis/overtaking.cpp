@@ -54,6 +54,24 @@ qint64 caughtUpBeforeLossesMs(const Reader& reader, const QList<Losses>& losses,
     return caughtUpMs;
 }
 
+/// What was read just before a deletion cannot be told from what was lost, so the commits that jumped are left out,
+/// unless they take up most of the reader's measured time.
+double readRateBetweenJumps(const History& history, const Reader& reader, const PartitionHistory& partition) {
+    const Trail& commits = partition.commits;
+    double read = commits.at(reader.toMs) - commits.at(reader.fromMs);
+    qint64 ms = reader.toMs - reader.fromMs;
+    for (const auto& jump : history.jumps) {
+        if (jump.partition != partition.partition || jump.timeMs <= reader.fromMs || jump.timeMs > reader.toMs)
+            continue;
+        const qint64 previousMs =
+            std::prev(std::ranges::lower_bound(reader.commits, jump.timeMs, {}, &Commit::timeMs))->timeMs;
+        read -= commits.at(jump.timeMs) - commits.at(previousMs);
+        ms -= jump.timeMs - previousMs;
+    }
+    return 2 * ms > reader.toMs - reader.fromMs ? read * 1000 / static_cast<double>(ms)
+                                                : readRate({&partition}, reader.fromMs, reader.toMs);
+}
+
 /// Measures between the reader's commits from `fromMs` on. Returns false if they are too close together, or if the
 /// reader has fallen silent since.
 bool measureRatesFrom(const History& history, Reader& reader, qint64 fromMs) {
@@ -70,7 +88,9 @@ bool measureRatesFrom(const History& history, Reader& reader, qint64 fromMs) {
     reader.fromMs = first->timeMs;
     reader.toMs = lastMs;
     reader.written = writeRate(reader.partitions, reader.fromMs, reader.toMs);
-    reader.read = readRate(reader.partitions, reader.fromMs, reader.toMs);
+    reader.read = 0;
+    for (const auto* each : std::as_const(reader.partitions))
+        reader.read += readRateBetweenJumps(history, reader, *each);
     return true;
 }
 

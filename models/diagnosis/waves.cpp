@@ -43,6 +43,11 @@ double readIn(const Reader& reader, const Trough& from, const Trough& to) {
     return readRate(reader.partitions, from.timeMs, to.timeMs);
 }
 
+/// Whether the lag rose because the reader had stopped.
+bool wasOutage(const Reader& reader, const Wave& wave) {
+    return readIn(reader, *wave.start, *wave.peak) < readIn(reader, *wave.peak, *wave.end) / 4;
+}
+
 /// Whether the present rise or fall is no longer than such phases have been.
 bool isInRhythm(std::span<const Wave> over, const Wave& present, qint64 nowMs) {
     // A rise that was far longer than its fall is no measure: thinning may have hidden waves in it.
@@ -83,9 +88,9 @@ bool hasWorkedOffAsMuch(const Reader& reader, Troughs all, Troughs episode) {
         if (wave.size() < 3)
             continue;
         const Trough& peak = *std::ranges::max_element(wave, {}, &Trough::high);
-        const double inRise = readIn(reader, wave.front(), peak), inFall = readIn(reader, peak, wave.back());
-        if (inRise < inFall / 4) // The reader had stopped.
+        if (wasOutage(reader, {&wave.front(), &peak, &wave.back()}))
             continue;
+        const double inRise = readIn(reader, wave.front(), peak), inFall = readIn(reader, peak, wave.back());
         if (&top != &episode.front() && readNow < inRise / kWaveMargin) // It has slowed down since.
             continue;
         // If it read faster while the lag fell, it may have been repaired, so only a repetition counts.
@@ -105,6 +110,9 @@ std::optional<WaveTrend> trendOfWaves(const Reader& reader, Troughs episode) {
     if (over.empty() || !isInRhythm(over, present, episode.back().timeMs))
         return std::nullopt;
     const Wave& last = over.back();
+    // The waves before an outage do not tell how the reader works off its backlog.
+    if (wasOutage(reader, present) && !wasOutage(reader, last))
+        return std::nullopt;
     // Thinning hides the older waves, so the first rise may stand for many. If it was a stall, it is no measure.
     const bool isFirstRiseLong = roseGradually(over.front()) && over.front().riseMs() >= 3 * over.front().fallMs();
     if (over.size() == 1 && !isFirstRiseLong) {

@@ -253,7 +253,6 @@ private:
     void slowDown(const QString& id, double speed, qint64 ms) {
         Group& group = m_model.groups[id];
         const double usual = std::exchange(group.speed, speed);
-        const bool isAway = !m_watcher;
         const Span span = watchIncident(ms, id == u"shipping");
         if (m_watcher && id == u"analytics")
             checkRates(id);
@@ -261,19 +260,16 @@ private:
         while (m_model.lagAt(id, m_model.nowMs) > 0)
             watch(kTickMs);
         Planted& planted = plantInGroup(Kind::Behind, id, span);
-        const qint64 stepMs = isAway ? 2 * kMinuteMs : 0; // The ends of the past are known only once in each step.
-        planted.startsWithinMs += stepMs;
-        planted.endsWithinMs += m_model.nowMs - span.toMs + stepMs;
+        planted.endsWithinMs += m_model.nowMs - span.toMs;
     }
 
-    /// They are measured over two minutes, in which what was read just before a deletion passes for lost.
     void checkRates(const QString& id) {
         const Group& group = m_model.groups[id];
         const auto summary = diagnosis::Diagnoser::of(&m_watcher->clusterSession())->freshSummary(id);
         const QJsonObject& figures = summary->progress().figures;
         for (const auto& [name, truth] : {std::pair(u"readPerSecond"_s, group.speed),
                                           std::pair(u"writtenPerSecond"_s, m_model.topics[group.topic].rate)})
-            m_findings.expect(std::abs(figures[name].toDouble() - truth) <= truth * kPollMaxMs / (2 * kMinuteMs),
+            m_findings.expect(std::abs(figures[name].toDouble() - truth) <= truth / 10,
                               u"At %1, %2 of %3 is %4, and %5 in the model."_s.arg(timeText(m_model.nowMs), name, id)
                                   .arg(figures[name].toDouble())
                                   .arg(truth));
@@ -307,7 +303,9 @@ private:
         return seen[0] < begins[0] || seen[1] < begins[1] ? nextMs : lastMs;
     }
 
-    /// Plants what "analytics" has lost since `fromMs`. If it kept reading, nobody can count the losses of a break.
+    /// Plants what "analytics" has lost since `fromMs`. The past is not read after a short break, as on a cluster that
+    /// hides its commits. A consumer that kept reading may then have been faster for a while, instead of losing
+    /// messages.
     void plantLosses(qint64 fromMs, bool keptReading) {
         const QString id = u"analytics"_s;
         const Group& group = m_model.groups[id];
@@ -513,7 +511,8 @@ class WeekTest : public QObject {
 private slots:
     void samsaNeverContradictsTheModel_data() {
         QTest::addColumn<int>("seed");
-        QList<int> seeds{1003, 1013}; // A break cuts the hourly job's run, and a slowdown looks like a wave.
+        // A break cuts the hourly job's run, a slowdown looks like a wave, and so does the end of a stop.
+        QList<int> seeds{1003, 1013, 2044};
         if (qEnvironmentVariableIsSet("SAMSA_SEEDS")) {
             seeds.resize(qEnvironmentVariableIntValue("SAMSA_SEEDS"));
             std::iota(seeds.begin(), seeds.end(), std::max(1, qEnvironmentVariableIntValue("SAMSA_FIRST_SEED")));
