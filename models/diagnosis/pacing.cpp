@@ -82,12 +82,37 @@ QHash<QString, qint64> delaysOf(const Partitions& partitions) {
     return delaysMs;
 }
 
+/// One step of a committed offset, beside what was written around it.
+struct CommitStep {
+    qint64 timeMs = 0;
+    qint64 length = 0;
+    double rest = 0;    ///< What had certainly been written by then, and was not committed.
+    double written = 0; ///< Since just before the previous poll.
+    qint64 ahead = 0;   ///< How far the next end that was seen lay beyond the commit.
+};
+
+CommitStep commitStepOf(const Trail& ends, const Trail::Point& before, const Trail::Point& after) {
+    constexpr qint64 kHandlingMs = 1000;
+    const double earlierEnd = ends.at(before.timeMs - kHandlingMs);
+    const auto nextEnd = std::ranges::lower_bound(ends.points, after.timeMs, {}, &Trail::Point::timeMs);
+    return {.timeMs = after.timeMs,
+            .length = after.offset - before.offset,
+            .rest = earlierEnd - static_cast<double>(after.offset),
+            .written = ends.at(after.timeMs) - earlierEnd,
+            .ahead = nextEnd == ends.points.end() ? 0 : nextEnd->offset - after.offset};
+}
+
+/// Any consumer commits even steps if its producer writes even batches, or at a constant rate. But it leaves nothing,
+/// and the steps that one poll finds are no closer together than their messages were written.
+bool showsBatch(const CommitStep& step, qint64 batch) {
+    return step.rest > 2 || (step.ahead % batch != 0 && static_cast<double>(step.length - batch) > step.written + 2);
+}
+
 /// The number that divides every commit, if the reader leaves no more than a part of that uncommitted.
 qint64 batchOf(const History& history, const Reader& reader) {
-    constexpr qint64 kBatchMin = 10, kHandlingMs = 1000;
+    constexpr qint64 kBatchMin = 10;
     qint64 batch = 0;
-    int steps = 0;
-    double largestRest = 0;
+    QList<CommitStep> steps;
     for (const auto* each : reader.partitions) {
         const auto& points = each->commits.points;
         for (qsizetype i = points.size() - 1; i > 0 && points[i - 1].timeMs >= each->commits.observedFromMs; --i) {
@@ -96,14 +121,16 @@ qint64 batchOf(const History& history, const Reader& reader) {
             batch = std::gcd(batch, points[i].offset - points[i - 1].offset);
             if (batch < kBatchMin)
                 return 0;
-            ++steps;
-            largestRest = std::max(largestRest, each->log.ends.at(points[i - 1].timeMs - kHandlingMs) -
-                                                    static_cast<double>(points[i].offset));
+            steps.append(commitStepOf(each->log.ends, points[i - 1], points[i]));
         }
     }
-    // Any consumer commits even steps if its producer writes even batches, but then it leaves nothing.
-    const bool isShown = history.group.startsWith(u"connect-") ? steps >= 2 : steps >= 4 && largestRest > 2;
-    return isShown && largestRest < 1.5 * static_cast<double>(batch) ? batch : 0;
+    if (steps.size() < 2 || std::ranges::max(steps, {}, &CommitStep::rest).rest >= 1.5 * static_cast<double>(batch))
+        return 0;
+    // The last commit of a consumer that has got stuck leaves a rest too, so only earlier ones count.
+    const qint64 lastMs = std::ranges::max(steps, {}, &CommitStep::timeMs).timeMs;
+    const auto isProof = [&](const CommitStep& step) { return step.timeMs < lastMs && showsBatch(step, batch); };
+    return history.group.startsWith(u"connect-") || (steps.size() >= 4 && std::ranges::any_of(steps, isProof)) ? batch
+                                                                                                               : 0;
 }
 
 std::optional<qint64> medianAgeMs(const Reader& reader, Troughs troughs) {

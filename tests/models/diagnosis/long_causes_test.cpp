@@ -92,7 +92,8 @@ const Plot kLoops[] = {
          SAID_ONLY(s, "stuck");
          QVERIFY(std::abs(s.last.first().sinceMs - blockedMs) < 12'000);
          QVERIFY(s.last.first().crashesAtMessage && s.last.first().next.command.contains(u"skip"));
-     }},
+     },
+     19},
     {"it crashes, and all its partitions stop", "stuck",
      [](Scene& s) {
          startBlocked(s, 3);
@@ -281,7 +282,8 @@ const Plot kRhythms[] = {
          s.watch(60);
          s.forgetVerdicts();
          s.watch(1000);
-     }},
+     },
+     18},
 };
 
 const Plot kWaves[] = {
@@ -366,9 +368,11 @@ const Plot kJumps[] = {
          startOvertaken(s);
          s.watch(400);
          staysTooSlowAndLosing(s, 2400);
-         // What it read between its last commit and a deletion cannot be told from what it lost.
+         // What it read between its last commit and a deletion cannot be told from what it lost. Nor can a first
+         // loss that is as small as one of its commits, because a poll may find two commits.
+         constexpr qint64 kCommitMax = 3;
          const qint64 counted = s.last.first().figures[u"lost"].toInteger();
-         QCOMPARE_GE(counted, s.lost);
+         QCOMPARE_GE(counted, s.lost - kCommitMax);
          QCOMPARE_LE(counted, s.lost * 11 / 10);
      }},
     {"retention goes on overtaking it while Samsa sleeps", "expired too-slow",
