@@ -46,10 +46,11 @@ struct Watcher::Private {
         emit owner->changed();
     }
 
-    /// Topics and groups are read in turns, and a round that has read only topics tells little about groups.
+    /// Topics and groups are read in turns, and a round that has read only topics tells little about groups. Until
+    /// the past has been read, any round may bring a group's joined record.
     [[nodiscard]] bool areGroupsDue(const std::shared_ptr<const session::GroupsSnapshot>& groups, qint64 nowMs) const {
         constexpr qint64 kPauseMaxMs = 10'000;
-        return groups != judgedGroups || std::abs(nowMs - groupsJudgedMs) >= kPauseMaxMs;
+        return groups != judgedGroups || std::abs(nowMs - groupsJudgedMs) >= kPauseMaxMs || !gaps.hasLooked();
     }
 
     /// These judges follow the timeline, so they run only when it has grown.
