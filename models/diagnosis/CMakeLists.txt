@@ -5,4 +5,3 @@ samsa_qt_library(models_diagnosis
           throttling.cpp throughput.cpp troughs.cpp watch.cpp waves.cpp
   LINKS models_base models_client models_inventory models_session Qt6::Core
   PRIVATE_LINKS models_maintenance models_operations models_past models_wire)
-samsa_warm(models_diagnosis)

@@ -140,6 +140,8 @@ bool LossJudge::count(const Hearing& hearing, const QString& group, const sessio
         if (const qint64 start = logStartOf(topics, each.partition); start - each.offset > kMarkersMax)
             losses.append({Jump::Kind::Expired, each.vanishedMs, each.partition, each.offset, start});
     }
+    if (losses.isEmpty())
+        return false;
     const Problem* open = hearing.problems.find(Problem::Kind::Expired, group);
     Problem seen = open != nullptr ? *open : Problem{.kind = Problem::Kind::Expired, .subject = group};
     const double amountBefore = seen.amount;

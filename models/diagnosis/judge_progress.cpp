@@ -316,13 +316,14 @@ void ProgressJudge::judge(const Hearing& hearing, const session::GroupsSnapshot&
         if (record == nullptr || record->nowMs < hearing.timeline.resumedMs || awaitsOffsets(group))
             continue;
         const qint64 resumedMs = std::max(record->resumedMs, hearing.timeline.resumedMs);
-        const bool isAfterBreak = m_looks.value(group.id).atMs < resumedMs;
-        if (isAfterBreak)
+        const auto isTroubled = [&] { return hearing.problems.find(Problem::Kind::Stalled, group.id) != nullptr; };
+        if (isTroubled() && m_looks.value(group.id).atMs < resumedMs)
             endStandstillOfBreak(hearing, *record, resumedMs);
-        const bool hasProblem = hearing.problems.find(Problem::Kind::Stalled, group.id) != nullptr;
+        const bool hasProblem = isTroubled();
         if (!hasProblem && (group.isReplay || !needsDiagnosis(hearing, *record)))
             continue;
         Look& look = looks[group.id] = m_looks.value(group.id);
+        const bool isAfterBreak = look.atMs < resumedMs;
         const qint64 ageMs = hearing.nowMs - look.atMs;
         if (isAfterBreak || look.knownFromMs != record->resumedMs || ageMs < 0 ||
             ageMs >= diagnosisIntervalMs(*record, hasProblem, m_looks.size()))

@@ -7,7 +7,6 @@
 #include <algorithm>
 #include <array>
 #include <cmath>
-#include <map>
 
 namespace models::diagnosis {
 namespace {
@@ -281,33 +280,58 @@ QList<qint64> recentWaitsMs(const QList<Commit>& commits) {
     return waits;
 }
 
+/// The observed commits of one partition, oldest first.
+QList<Commit> commitsIn(const PartitionHistory& partition) {
+    const auto& points = partition.commits.points;
+    const qint64 firstMs = std::max(partition.commits.firstMs(), partition.commits.observedFromMs);
+    qint64 previousMs = firstMs;
+    const qsizetype first = std::ranges::lower_bound(points, firstMs, {}, &Trail::Point::timeMs) - points.begin();
+    QList<Commit> commits;
+    commits.reserve(points.size() - first);
+    for (qsizetype i = first + 1; i < points.size(); ++i) {
+        const auto &before = points[i - 1], &after = points[i];
+        if (after.offset == before.offset)
+            continue;
+        const qint64 ownedMs = partition.ownerSinceMs <= after.timeMs ? partition.ownerSinceMs : 0;
+        // The first offset of the step may be a transaction marker that had been there for long.
+        const qint64 arrivedMs = partition.log.ends.timeOf(std::min(before.offset + 2, after.offset));
+        const qint64 waitFromMs = std::max({previousMs, arrivedMs, ownedMs});
+        commits.append({.beforeMs = before.timeMs,
+                        .timeMs = after.timeMs,
+                        .waitMs = std::max<qint64>(0, before.timeMs - waitFromMs),
+                        .isWaitCut = waitFromMs == firstMs || waitFromMs == ownedMs});
+        previousMs = after.timeMs;
+    }
+    return commits;
+}
+
+/// The commits that one poll found in several partitions become one.
+QList<Commit> mergedCommits(const QList<Commit>& first, const QList<Commit>& second) {
+    if (first.isEmpty())
+        return second;
+    QList<Commit> merged;
+    merged.reserve(std::max(first.size(), second.size()));
+    auto other = second.begin();
+    for (Commit commit : first) {
+        for (; other != second.end() && other->timeMs < commit.timeMs; ++other)
+            merged.append(*other);
+        for (; other != second.end() && other->timeMs == commit.timeMs; ++other) {
+            commit.beforeMs = std::max(commit.beforeMs, other->beforeMs);
+            commit.waitMs = std::max(commit.waitMs, other->waitMs);
+            commit.isWaitCut = commit.isWaitCut || other->isWaitCut;
+        }
+        merged.append(commit);
+    }
+    std::copy(other, second.end(), std::back_inserter(merged));
+    return merged;
+}
+
 } // namespace
 
 QList<Commit> commitsOf(const Partitions& partitions) {
-    std::map<qint64, Commit> byTime;
-    for (const auto* each : partitions) {
-        const auto& points = each->commits.points;
-        const qint64 firstMs = std::max(each->commits.firstMs(), each->commits.observedFromMs);
-        qint64 previousMs = firstMs;
-        const qsizetype first = std::ranges::lower_bound(points, firstMs, {}, &Trail::Point::timeMs) - points.begin();
-        for (qsizetype i = first + 1; i < points.size(); ++i) {
-            const auto &before = points[i - 1], &after = points[i];
-            if (after.offset == before.offset)
-                continue;
-            // The first offset of the step may be a transaction marker that had been there for long.
-            const qint64 arrivedMs = each->log.ends.timeOf(std::min(before.offset + 2, after.offset));
-            const qint64 ownedMs = each->ownerSinceMs <= after.timeMs ? each->ownerSinceMs : 0;
-            const qint64 waitFromMs = std::max({previousMs, arrivedMs, ownedMs});
-            Commit& commit = byTime.try_emplace(after.timeMs, Commit{before.timeMs, after.timeMs}).first->second;
-            commit.beforeMs = std::max(commit.beforeMs, before.timeMs);
-            commit.waitMs = std::max(commit.waitMs, before.timeMs - waitFromMs);
-            commit.isWaitCut = commit.isWaitCut || waitFromMs == firstMs || waitFromMs == ownedMs;
-            previousMs = after.timeMs;
-        }
-    }
     QList<Commit> commits;
-    for (const auto& [timeMs, commit] : byTime)
-        commits.append(commit);
+    for (const auto* each : partitions)
+        commits = mergedCommits(commits, commitsIn(*each));
     return commits;
 }
 

@@ -196,16 +196,20 @@ void Recorder::countWritten(const series::SeriesKey& key, const Logs& logs, qint
     const qint64 fromMs = std::exchange(untilMs, toMs);
     const bool isWatched =
         toMs - fromMs <= kReadingsApartMaxMs && (m_timeline.breakMs <= fromMs || m_timeline.breakMs >= toMs);
+    Logs grown;
     Terms ends;
-    ends.reserve(logs.size());
-    for (const auto* log : logs)
+    for (const auto* log : logs) {
+        if (log->ends.stillSinceMs() <= fromMs)
+            continue;
+        grown.append(log);
         ends.append({&log->ends});
+    }
     if (isWatched)
         addPieces(key, std::move(ends), fromMs, toMs);
     else if (firstMs <= fromMs)
         m_recording.measurements.append({key, {fromMs, toMs, growthOf(ends, fromMs, toMs), series::Source::Unwatched}});
     if (isWatched && key.scope != Scope::Group)
-        addBytes(key, logs, fromMs, toMs);
+        addBytes(key, grown.isEmpty() ? logs : grown, fromMs, toMs);
 }
 
 void Recorder::addLevel(const series::SeriesKey& key, qint64 fromMs, qint64 toMs, double level) {
@@ -216,13 +220,14 @@ void Recorder::addLevel(const series::SeriesKey& key, qint64 fromMs, qint64 toMs
 void Recorder::measure(const BrokersSnapshot& brokers, const TopicsSnapshot& topics, qint64 nowMs) {
     if (m_awaitsPast)
         return;
-    Logs ofCluster;
+    Logs ofCluster, logs;
+    ofCluster.reserve(topics.partitions);
     std::map<int, Logs> ofBrokers;
     for (const auto& topic : topics.topics) {
         const auto record = m_timeline.topics.find(topic.name);
         if (record == m_timeline.topics.end() || topic.partitions.isEmpty())
             continue;
-        Logs logs;
+        logs.clear();
         for (const auto& partition : topic.partitions) {
             if (partition.id < 0 || partition.id >= record->partitions.size())
                 continue;

@@ -220,6 +220,7 @@ Trail withGapsFilled(const Trail& watched, const Trail& past) {
     if (watched.isEmpty() || past.isEmpty())
         return watched;
     Trail filled{.observedFromMs = watched.observedFromMs};
+    filled.points.reserve(watched.points.size() + past.points.size());
     auto point = past.points.begin();
     for (const Trail::Point& next : watched.points) {
         const bool isGap = filled.isEmpty() || next.timeMs - filled.lastMs() > kGapMinMs;

@@ -58,6 +58,7 @@ void Trail::thin(qsizetype observedMax) {
     const auto kept = all.end() - observedMax;
     const auto roundAt = [this](qint64 timeMs) { return std::llround(at(timeMs)); };
     Trail thinned;
+    thinned.points.reserve(all.size());
     for (auto point = std::ranges::lower_bound(all.begin(), kept, lastMs() - kOldestMs, {}, &Point::timeMs);
          point != kept;) {
         Cell cell = cellOf(point->timeMs, lastMs());
@@ -85,7 +86,11 @@ void Trail::shift(qint64 byMs) {
 }
 
 qint64 Trail::stillSinceMs() const {
-    return isEmpty() ? 0 : std::ranges::lower_bound(points, last(), {}, &Point::offset)->timeMs;
+    // An offset takes only two points, so there is nothing to search.
+    qsizetype first = points.size() - 1;
+    while (first > 0 && points[first - 1].offset == points[first].offset)
+        --first;
+    return first < 0 ? 0 : points[first].timeMs;
 }
 
 double Trail::at(qint64 timeMs) const {
