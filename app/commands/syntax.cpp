@@ -218,6 +218,11 @@ Syntax syntaxOf(const models::operations::Operation& operation) {
         output.isBuiltIn = true;
         output.parameter.name = u"out"_s;
     }
+    if (operation.id == u"group diagnose") {
+        auto& report = syntax.add("--report FILE", "Also save a report, as one self-contained HTML file.");
+        report.isBuiltIn = true;
+        report.parameter.name = u"out"_s;
+    }
     for (auto& example : syntax.examples) // The help shows no alias.
         for (auto& word : example)
             if (const auto* option = syntax.named(word); option != nullptr && !option->spellings.contains(word))

@@ -160,25 +160,6 @@ operations::Section eventsSection(const GroupPast& past, QList<problems::Problem
                                  : Text::tr("No event was found in the part of this period that is known.")};
 }
 
-/// One sentence for each reason why a part of the series is unknown or approximate.
-QStringList doubtNotes(const QString& name, const series::Reconstruction& series) {
-    QList<series::Doubt> spans;
-    for (const series::Doubt& doubt : series.doubts) {
-        const auto same = std::ranges::find_if(
-            spans, [&](const auto& each) { return each.reason == doubt.reason && each.isUnknown == doubt.isUnknown; });
-        if (same == spans.end())
-            spans.append(doubt);
-        else
-            same->toMs = doubt.toMs;
-    }
-    QStringList notes;
-    for (const series::Doubt& doubt : std::as_const(spans))
-        notes.append((doubt.isUnknown ? Text::tr("%1 is unknown in steps between %2 and %3, because %4.")
-                                      : Text::tr("%1 is approximate in steps between %2 and %3, because %4."))
-                         .arg(name, format::dayAndClock(doubt.fromMs), format::dayAndClock(doubt.toMs), doubt.reason));
-    return notes;
-}
-
 /// Without the group's commits, the age of its oldest unread message is all that tells since when it is behind.
 Result<operations::Section> presentSection(operations::Context& context, const GroupPast& past) {
     const session::Observation seen = TRY(TRY(context.backend<session::Observer>())->observeGroups(past.group));

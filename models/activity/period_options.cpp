@@ -76,4 +76,22 @@ QString nameOf(Knowledge knowledge) {
     return u"unknown"_s;
 }
 
+QStringList doubtNotes(const QString& name, const series::Reconstruction& series) {
+    QList<series::Doubt> spans;
+    for (const series::Doubt& doubt : series.doubts) {
+        const auto same = std::ranges::find_if(
+            spans, [&](const auto& each) { return each.reason == doubt.reason && each.isUnknown == doubt.isUnknown; });
+        if (same == spans.end())
+            spans.append(doubt);
+        else
+            same->toMs = doubt.toMs;
+    }
+    QStringList notes;
+    for (const series::Doubt& doubt : std::as_const(spans))
+        notes.append((doubt.isUnknown ? Text::tr("%1 is unknown in steps between %2 and %3, because %4.")
+                                      : Text::tr("%1 is approximate in steps between %2 and %3, because %4."))
+                         .arg(name, format::dayAndClock(doubt.fromMs), format::dayAndClock(doubt.toMs), doubt.reason));
+    return notes;
+}
+
 } // namespace models::activity

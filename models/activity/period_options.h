@@ -1,5 +1,5 @@
 #pragma once
-// Inside models/activity: what `topic activity` and `group timeline` share.
+// Inside models/activity: what `topic activity`, `group timeline` and the report on an incident share.
 
 #include "models/activity/topic_activity.h"
 #include "models/operations/operation.h"
@@ -15,6 +15,8 @@ Result<past::Period> periodOf(const operations::Arguments& arguments, qint64 def
 past::Budget budgetOf(const operations::Arguments& arguments, past::Budget budget);
 /// Sentences about what the budget or tiered storage has left unread, and how to get it.
 QStringList notesOn(const past::Budget& budget);
+/// One sentence for each reason why a part of the series is unknown or approximate.
+QStringList doubtNotes(const QString& name, const series::Reconstruction& series);
 /// "watched", "reconstructed" or "unknown"
 QString nameOf(Knowledge knowledge);
 

@@ -1,4 +1,5 @@
 // `group diagnose`. It is declared above models/diagnosis, because it also reads messages.
+#include "models/activity/incident_report.h"
 #include "models/activity/past_of_watch.h"
 #include "models/applications/text.h"
 #include "models/base/moment.h"
@@ -216,6 +217,12 @@ QList<timeline::ClusterChange> changesAround(const operations::Context& context,
     return inventory::lookOnce(context, look).value_or(inventory::Changes()).records;
 }
 
+Result<QString> incidentReport(const Diagnosis& found, const QString& headline,
+                               const QList<activity::GroupEvent>& changes, const operations::Context& context) {
+    auto* reconstructor = TRY(context.backend<activity::Reconstructor>());
+    return reportOf(readIncident(*reconstructor, found, headline, changes), context.cluster().name);
+}
+
 Result<operations::Answer> diagnoseGroup(const operations::Arguments& arguments, operations::Context& context) {
     // The longer one stays below the minute after which assistants commonly give up on a tool.
     constexpr qint64 kWatchMinMs = 10'000, kWatchMaxMs = 55'000;
@@ -275,7 +282,8 @@ Result<operations::Answer> diagnoseGroup(const operations::Arguments& arguments,
     if (!found.otherCauses().isEmpty())
         answer.sections.prepend(otherCausesSection(found));
     const auto problems = topic.isEmpty() ? past.past().problems : QList<problems::Problem>();
-    const auto changes = activity::changesOf(history) + activity::changesOf(scopeOf(history), history.changes);
+    const auto clusterChanges = activity::changesOf(scopeOf(history), history.changes);
+    const auto changes = activity::changesOf(history) + clusterChanges;
     const auto events = activity::eventsOf(group, changes, problems, 0, std::numeric_limits<qint64>::max());
     const activity::Headline headline = activity::headlineOf(found, events);
     answer.sections.prepend(diagnosisSection(found, headline, resumedMs > 0 ? history.nowMs - resumedMs : 0));
@@ -290,6 +298,7 @@ Result<operations::Answer> diagnoseGroup(const operations::Arguments& arguments,
         record.addRest(toJson(history));
         answer.sections.append(record.section);
     }
+    answer.saved = std::bind_front(incidentReport, found, headline.text, clusterChanges);
     return answer;
 }
 

@@ -2,6 +2,7 @@
 
 #include "models/base/file_writer.h"
 #include "models/base/task.h"
+#include "ui/shell/page.h"
 
 #include <QCoreApplication>
 #include <QFileDialog>
@@ -26,6 +27,13 @@ void saveText(QWidget* parent, const QString& title, const QString& suggestedNam
                           [done](const std::pair<bool, QString>& outcome) { done(outcome.first, outcome.second); });
     });
     dialog->open();
+}
+
+void saveReport(shell::PageContext& context, QWidget* parent, const QString& suggestedName, const QString& html) {
+    saveText(parent, QCoreApplication::translate("SaveText", "Save the report"), suggestedName, html,
+             [&context](bool saved, const QString& sentence) {
+                 context.notify({sentence, saved ? theme::Tone::Good : theme::Tone::Bad});
+             });
 }
 
 } // namespace ui::changes

@@ -21,6 +21,6 @@ target_link_libraries(qcustomplot INTERFACE "${QCUSTOMPLOT_LIBRARY}" Qt6::Widget
 samsa_ui_library(ui_charts
   SOURCES chart_commands.cpp chart_export.cpp chart_legend.cpp chart_legend.h chart_plot.cpp chart_plot.h chart_points.cpp chart_points.h chart_table.cpp chart_table.h
           chart_scene.cpp chart_scene.h mark_labels.cpp mark_labels.h period_choice.cpp period_choice.h time_axis.cpp time_axis.h time_chart.cpp time_chart.h
-          chart_cursor.cpp chart_cut.cpp coverage.cpp past_status.cpp
-  LINKS ui_shell ui_theme ui_widgets models_activity models_base models_series
+          chart_cursor.cpp chart_cut.cpp coverage.cpp past_status.cpp forecast_chart.cpp
+  LINKS ui_shell ui_theme ui_widgets models_activity models_base models_report models_series
   PRIVATE_LINKS qcustomplot)

@@ -130,6 +130,23 @@ ChartScene TimeChart::cutScene(const Stretch& time, int columns) const {
     return scene;
 }
 
+models::report::Chart TimeChart::forReport() const {
+    constexpr int kReportWidthPx = 700;
+    const Stretch time{m_axis->fromMs(), m_axis->toMs()};
+    const ChartScene scene = cutScene(time, columnsFor(m_axis->spanMs(), kReportWidthPx));
+    models::report::Chart chart{.title = m_title, .unit = m_unit, .fromMs = time.fromMs, .toMs = time.toMs};
+    for (qsizetype i = 0; i < m_lines.size(); ++i)
+        chart.lines.append({m_lines[i].name, scene.lines[i].points, scene.lines[i].colour, m_lines[i].isFilled});
+    chart.doubts = scene.doubts;
+    for (const UnknownStretch& unknown : scene.unknown)
+        chart.doubts.append(unknown.sentence);
+    if (!scene.reconstructed.isEmpty())
+        chart.doubts.append(tr("Where Samsa did not watch, the lines come from message timestamps and commits."));
+    chart.doubts.removeAll(QString());
+    chart.doubts.removeDuplicates();
+    return chart;
+}
+
 QList<UnknownStretch> TimeChart::unknownIn(const ChartScene& scene) const {
     qint64 lastMs = scene.known.isEmpty() ? 0 : scene.known.last().toMs;
     for (const auto& line : scene.coverage)

@@ -11,6 +11,7 @@
 // back to the present. T: the same as a table. P, C: a picture, a CSV file. Follows its TimeAxis; asks for nothing
 // while hidden. Interface thread.
 
+#include "models/report/chart.h"
 #include "models/series/metrics_store.h"
 #include "models/series/past_view.h"
 #include "ui/charts/coverage.h"
@@ -97,6 +98,8 @@ public:
     /// What is seen now with title and legend as a picture; and each moment of it as a line of CSV, numbers as they were measured.
     [[nodiscard]] QImage picture();
     [[nodiscard]] QString csv() const;
+    /// What is seen now, as a value for a report.
+    [[nodiscard]] models::report::Chart forReport() const;
     enum class Format { Png, Csv };
     /// Asks for a file, writes it, and tells by saved() or failed().
     void saveAs(Format format);

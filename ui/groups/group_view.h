@@ -69,6 +69,7 @@ public:
     [[nodiscard]] const models::diagnosis::Diagnosis& diagnosis() const { return m_diagnosis; }
     [[nodiscard]] QList<models::client::TopicPartition> selectedPartitions() const;
     [[nodiscard]] shell::Action* openTopicAction() const { return m_openTopic; }
+    [[nodiscard]] shell::Action* reportAction() const { return m_report; }
     [[nodiscard]] QWidget* firstFocus() const;
     /// The page puts it into its header.
     [[nodiscard]] charts::PeriodChoice* periodChoice() const { return m_period; }
@@ -101,6 +102,7 @@ private:
     void fitPeriod(const models::session::Group& group);
     void showPast(const models::session::Group& group);
     void showEvents();
+    void saveReport();
     // group_view_actions.cpp
     void makeActions();
     void refreshActions();
@@ -143,6 +145,7 @@ private:
     shell::Action* m_openEvidence = nullptr;
     shell::Action* m_skip = nullptr;
     shell::Action* m_removeMember = nullptr;
+    shell::Action* m_report = nullptr;
 
     shell::Location m_place;
     models::diagnosis::Diagnosis m_diagnosis;

@@ -96,6 +96,12 @@ void GroupView::makeActions() {
          .explanation = tr("Hand its partitions to the other members without waiting for its session to time out"),
          .run = removeMember},
         this);
+    m_report = actions.add({.id = u"groups.report"_s,
+                            .text = tr("Save report…"),
+                            .context = u"groups"_s,
+                            .explanation = tr("Save the diagnosis, the charts and the events as one HTML file"),
+                            .run = [this] { saveReport(); }},
+                           this);
 }
 
 const models::client::GroupMember* GroupView::selectedMember() const {
@@ -111,6 +117,7 @@ void GroupView::refreshActions() {
     const QString protocol = protocolOf(group());
     const QString noPartition =
         m_partitions->rowCount() == 0 ? tr("Open a group and select a partition first") : QString();
+    m_report->setRefusal(group() == nullptr ? tr("Open a group first") : QString());
     m_openTopic->setRefusal(noPartition);
     m_openMessages->setRefusal(noPartition);
     const QString noMessage = tr("First open a group that is stuck on a message");

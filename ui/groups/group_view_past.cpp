@@ -1,11 +1,15 @@
-// The period of one group's view, and the reading of that group's past.
+// The period of one group's view, the reading of that group's past, and the report on both.
+#include "models/activity/incident_period.h"
+#include "models/activity/incident_report.h"
 #include "models/activity/past_request.h"
+#include "models/report/report.h"
 #include "models/session/cluster_session.h"
+#include "ui/changes/save_text.h"
 #include "ui/charts/period_choice.h"
 #include "ui/charts/time_axis.h"
 #include "ui/groups/group_view.h"
 #include "ui/groups/happened_list.h"
-#include "ui/groups/incident_period.h"
+#include "ui/groups/headline_card.h"
 #include "ui/groups/timeline_card.h"
 
 #include <QDateTime>
@@ -58,7 +62,7 @@ void GroupView::fitPeriod(const models::session::Group& group) {
     if (m_isPeriodChosen || !m_axis->showsDefaultSpan())
         return;
     const qint64 nowMs = QDateTime::currentMSecsSinceEpoch();
-    const auto events = m_past->events(group.id, nowMs - kUsualPeriodMs, nowMs + 1);
+    const auto events = m_past->events(group.id, nowMs - models::activity::kUsualPeriodMs, nowMs + 1);
     if (m_past->state() == PastRequest::State::Done) {
         // A shorter period has finer steps, so it can move the beginning once more.
         const qint64 knownMs = m_timelineCard->knownSinceMs();
@@ -66,7 +70,7 @@ void GroupView::fitPeriod(const models::session::Group& group) {
             m_knownSinceMs = knownMs;
     }
     const qint64 startMs =
-        periodStartMs(events, {group.unreadAtLeast ? 0 : group.unreadSinceMs, m_knownSinceMs}, nowMs);
+        models::activity::periodStartMs(events, {group.unreadAtLeast ? 0 : group.unreadSinceMs, m_knownSinceMs}, nowMs);
     // The start of an incident becomes more exact as the past is read, which must not keep moving the charts.
     const bool hasMoved = std::abs(startMs - m_periodStartMs) > (nowMs - startMs) / 3;
     if (startMs == 0 || !(hasMoved || startMs == m_knownSinceMs))
@@ -92,6 +96,18 @@ void GroupView::showEvents() {
                                 : m_past->state() == PastRequest::State::Reading ? Knowledge::Reading
                                                                                  : Knowledge::Partial;
     m_happened->showEvents(events, knowledge, m_axis->nowMs());
+}
+
+void GroupView::saveReport() {
+    const models::activity::Incident incident{.diagnosis = m_diagnosis,
+                                              .headline = m_headlineCard->headline(),
+                                              .fromMs = m_axis->fromMs(),
+                                              .toMs = m_axis->toMs(),
+                                              .charts = m_timelineCard->chartsForReport(),
+                                              .events = m_past->events(m_place.name, m_axis->fromMs(), m_axis->toMs()),
+                                              .knowsAllEvents = m_timelineCard->knowsWholePeriod()};
+    changes::saveReport(m_context, this, models::report::fileNameOf({m_session->name(), m_place.name}, incident.toMs),
+                        reportOf(incident, m_session->name()));
 }
 
 } // namespace ui::groups

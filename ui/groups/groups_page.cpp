@@ -249,7 +249,7 @@ shell::PageHeader GroupsPage::header() const {
         header.crumb = tr("Consumers");
         header.crumbLocation = {m_place.cluster, QStringLiteral("groups"), {}, {}};
         header.tools = m_group->periodChoice();
-        header.quiet = {m_group->openTopicAction(), m_access, m_delete};
+        header.quiet = {m_group->openTopicAction(), m_access, m_group->reportAction(), m_delete};
         if (m_group->group() != nullptr && m_details->refusal().isEmpty())
             header.quiet.insert(1, m_details);
         header.actions = header.quiet + QList{m_alert, m_reset};

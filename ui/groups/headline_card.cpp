@@ -110,6 +110,10 @@ void GroupHeadlineCard::showHeadline(const QString& text, const QString& doubt) 
     m_headline->set(text, doubt);
 }
 
+QString GroupHeadlineCard::headline() const {
+    return m_headline->text();
+}
+
 void GroupHeadlineCard::showFigures(const models::diagnosis::Diagnosis& diagnosis, const models::Figure& behind) {
     using models::groups::figureText;
     const models::Figure& lag = diagnosis.lag;

@@ -19,6 +19,7 @@ class GroupHeadlineCard : public widgets::Card {
 public:
     explicit GroupHeadlineCard(QWidget* parent = nullptr);
     void showHeadline(const QString& text, const QString& doubt = {});
+    [[nodiscard]] QString headline() const;
     /// `behind` is the age of the oldest unread message, in milliseconds.
     void showFigures(const models::diagnosis::Diagnosis& diagnosis, const models::Figure& behind);
 

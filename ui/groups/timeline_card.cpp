@@ -83,6 +83,12 @@ qint64 TimelineCard::knownSinceMs() const {
     return m_lag->knownSinceMs();
 }
 
+QList<models::report::Chart> TimelineCard::chartsForReport() const {
+    auto rates = m_rates->forReport();
+    rates.title = tr("%1 (%2)").arg(rates.title, m_ratesUnit->text());
+    return {m_lag->forReport(), rates};
+}
+
 void TimelineCard::showEvents(const GroupEvents& events) {
     m_lanes->setEvents(events);
     QList<models::series::Mark> named;

@@ -1,6 +1,7 @@
 #pragma once
 // A group over time: its lag, the messages written against those read, and its events, on one time axis.
 
+#include "models/report/chart.h"
 #include "ui/groups/event_lanes.h"
 #include "ui/widgets/card.h"
 
@@ -27,6 +28,7 @@ public:
     [[nodiscard]] bool knowsWholePeriod() const;
     /// Where the line of the lag begins, or 0 if that is not known yet.
     [[nodiscard]] qint64 knownSinceMs() const;
+    [[nodiscard]] QList<models::report::Chart> chartsForReport() const;
 
 signals:
     void drawn(); ///< The charts show something else now.

@@ -1,4 +1,5 @@
 // One group's page: its headline, rows that agree with it, and the way to the message that it is stuck on.
+#include "models/activity/incident_period.h"
 #include "models/activity/past_request.h"
 #include "models/alerts/monitor.h"
 #include "models/base/doubt_role.h"
@@ -17,7 +18,6 @@
 #include "ui/groups/groups_page.h"
 #include "ui/groups/happened_list.h"
 #include "ui/groups/headline_card.h"
-#include "ui/groups/incident_period.h"
 #include "ui/groups/timeline_card.h"
 #include "ui/theme/style.h"
 #include "ui/widgets/button.h"
@@ -217,8 +217,8 @@ private slots:
         using Event = activity::GroupEvent;
         constexpr qint64 kNow = 1'800'000'000'000;
         const auto ago = [](qint64 minutes) { return kNow - minutes * series::kMinuteMs; };
-        const auto startOf = [](const QList<Event>& events, const ui::groups::GroupDates& dates = {}) {
-            return ui::groups::periodStartMs(events, dates, kNow);
+        const auto startOf = [](const QList<Event>& events, const models::activity::GroupDates& dates = {}) {
+            return models::activity::periodStartMs(events, dates, kNow);
         };
         const Event deployment{.kind = Event::Kind::MembersChanged, .timeMs = ago(300), .untilMs = ago(300)};
         const Event ended{.kind = Event::Kind::Stopped, .timeMs = ago(200), .untilMs = ago(160)};

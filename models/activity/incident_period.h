@@ -1,9 +1,9 @@
 #pragma once
-// The period on which a group's page opens. These are pure functions.
+// The period that a group's page and its report show. These are pure functions.
 
 #include "models/activity/group_events.h"
 
-namespace ui::groups {
+namespace models::activity {
 
 /// The period of a group without an incident, unless the group is younger.
 inline constexpr qint64 kUsualPeriodMs = 6 * 3'600'000;
@@ -17,6 +17,6 @@ struct GroupDates {
 /// Where the period begins: a quarter of the incident's length before the incident, or else at the start of a young
 /// group. The incident is the oldest open problem, or else the last one that ended in the usual period. `events` are
 /// oldest first. Returns 0 for the usual period.
-qint64 periodStartMs(const QList<models::activity::GroupEvent>& events, const GroupDates& dates, qint64 nowMs);
+qint64 periodStartMs(const QList<GroupEvent>& events, const GroupDates& dates, qint64 nowMs);
 
-} // namespace ui::groups
+} // namespace models::activity

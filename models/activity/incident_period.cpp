@@ -1,13 +1,13 @@
-#include "ui/groups/incident_period.h"
+#include "models/activity/incident_period.h"
 
 #include <algorithm>
 
-namespace ui::groups {
+namespace models::activity {
 
-qint64 periodStartMs(const QList<models::activity::GroupEvent>& events, const GroupDates& dates, qint64 nowMs) {
+qint64 periodStartMs(const QList<GroupEvent>& events, const GroupDates& dates, qint64 nowMs) {
     constexpr qint64 kLeadMinMs = 2 * 60'000;
     constexpr qint64 kPeriodMaxMs = 7 * 86'400'000LL;
-    const models::activity::GroupEvent* incident = nullptr;
+    const GroupEvent* incident = nullptr;
     for (const auto& event : events) {
         const bool isRecent = event.untilMs == 0 || nowMs - event.untilMs < kUsualPeriodMs;
         if (!event.isChange() && isRecent && (incident == nullptr || incident->untilMs != 0))
@@ -25,4 +25,4 @@ qint64 periodStartMs(const QList<models::activity::GroupEvent>& events, const Gr
     return std::max(fromMs, std::min(dates.knownSinceMs, startMs));
 }
 
-} // namespace ui::groups
+} // namespace models::activity
