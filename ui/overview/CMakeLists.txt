@@ -3,6 +3,6 @@ samsa_ui_library(ui_overview
           chart_card.cpp chart_card.h chart_lines.cpp
           leadership_history.cpp leadership_history.h leadership_strip.cpp leadership_strip.h log_dialog.cpp log_dialog.h overview_page.cpp overview_page.h
           problems.cpp problems.h sentences.cpp sentences.h events_card.cpp events_card.h
-          happened_card.cpp happened_card.h problem_lane.cpp problem_lane.h sentence_label.cpp watched_time.cpp
+          happened_card.cpp happened_card.h problem_lane.cpp problem_lane.h watched_time.cpp
   LINKS ui_changes ui_charts ui_shell ui_widgets models_activity models_changes models_diagnosis models_inventory models_localcluster models_maintenance models_masking
         models_series models_session models_store models_problems models_timeline models_watch)

@@ -164,7 +164,7 @@ void AttentionCard::addRow() {
                   new ClusterCell(this),
                   new Icon(this),
                   new PlainLabel({}, this, theme::Face::Medium),
-                  new SentenceLabel(this),
+                  new shell::SentenceLabel(this),
                   new widgets::DoubtedLabel(this, theme::Face::Text, theme::Ink::Secondary),
                   new shell::FlatButton(mute, muteContent, this),
                   new widgets::Button(follow, theme::ButtonKind::Normal, this)};
@@ -223,7 +223,7 @@ void AttentionCard::setAttention(const Attention& attention, qint64 nowMs) {
         refreshTimes();
 }
 
-void AttentionCard::setNames(const ClusterNames& names) {
+void AttentionCard::setNames(const shell::ClusterNames& names) {
     m_names = names;
     refresh();
 }

@@ -3,7 +3,7 @@
 // Without problems it is a single line.
 
 #include "ui/overview/problems.h"
-#include "ui/overview/sentence_label.h"
+#include "ui/shell/sentence_label.h"
 #include "ui/widgets/card.h"
 
 class QGridLayout;
@@ -24,7 +24,7 @@ public:
     explicit AttentionCard(QWidget* parent = nullptr);
     /// It changes only the widgets that say something else now.
     void setAttention(const Attention& attention, qint64 nowMs);
-    void setNames(const ClusterNames& names);
+    void setNames(const shell::ClusterNames& names);
     /// Makes it a list of several clusters' problems: it shows more rows, and each names the cluster of its place.
     void setClusters(const QHash<QString, QString>& namesByKey);
     /// Good only if everything was checked, and nothing was found or muted.
@@ -50,7 +50,7 @@ private:
         ClusterCell* cluster;
         Icon* icon;
         widgets::PlainLabel* label;
-        SentenceLabel* sentence;
+        shell::SentenceLabel* sentence;
         widgets::DoubtedLabel* duration;
         shell::FlatButton* mute;
         widgets::Button* button;
@@ -67,7 +67,7 @@ private:
 
     Attention m_attention;
     QList<shell::Problem> m_shown; ///< One for each visible row.
-    ClusterNames m_names;
+    shell::ClusterNames m_names;
     qint64 m_nowMs = 0;
     QHash<QString, QString> m_clusters;
     int m_rowsAdded = 0;

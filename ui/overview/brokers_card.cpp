@@ -3,7 +3,6 @@
 #include "models/base/doubt_role.h"
 #include "models/base/format.h"
 #include "models/base/snapshot_table_model.h"
-#include "ui/overview/sentence_label.h"
 #include "ui/shell/pieces.h"
 #include "ui/widgets/accessible.h"
 #include "ui/widgets/button.h"

@@ -134,7 +134,7 @@ QList<HappenedCard::Entry> HappenedCard::entriesIn(const Stretch& period) const 
     return entries;
 }
 
-void HappenedCard::setNames(const ClusterNames& names) {
+void HappenedCard::setNames(const shell::ClusterNames& names) {
     m_names = names;
     refreshRows();
 }
@@ -157,7 +157,7 @@ void HappenedCard::addRow() {
         if (const auto* change = std::get_if<ClusterChange>(&entry))
             emit undoWanted(*change);
     });
-    const Row row{widgets::hairline(m_table), new PlainLabel({}, m_table), new SentenceLabel(m_table),
+    const Row row{widgets::hairline(m_table), new PlainLabel({}, m_table), new shell::SentenceLabel(m_table),
                   (new widgets::Button(undo, theme::ButtonKind::Normal, m_table))->small(),
                   new widgets::DoubtedLabel(m_table, theme::Face::Text, theme::Ink::Secondary)};
     row.label->setElide(Qt::ElideNone);

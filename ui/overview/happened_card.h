@@ -2,8 +2,8 @@
 // "What happened": the problems that ended in the period of the page, and the changes to the cluster. Each has a bar or
 // a diamond below the chart of lag.
 
-#include "ui/overview/sentence_label.h"
 #include "ui/overview/watched_time.h"
+#include "ui/shell/sentence_label.h"
 #include "ui/widgets/card.h"
 
 #include <variant>
@@ -43,7 +43,7 @@ public:
     using Changes = std::shared_ptr<const QList<models::timeline::ClusterChange>>;
     /// Call refresh() after it.
     void setChanges(const Changes& changes) { m_changes = changes; }
-    void setNames(const ClusterNames& names);
+    void setNames(const shell::ClusterNames& names);
     /// Puts the lane below a chart's plot, which is given in the coordinates of the card's parent. There is no lane
     /// if the plot takes more than half of the card's width.
     void alignWith(const QRect& plot);
@@ -63,7 +63,7 @@ private:
     struct Row {
         QWidget* line;
         widgets::PlainLabel* label;
-        SentenceLabel* sentence;
+        shell::SentenceLabel* sentence;
         widgets::Button* undo;
         widgets::DoubtedLabel* times;
     };
@@ -82,7 +82,7 @@ private:
     QList<Stretch> m_watched;
     QList<Stretch> m_reconstructed;
     qint64 m_todayMs = 0; ///< The rows are worded again when the day or the time zone changes.
-    ClusterNames m_names;
+    shell::ClusterNames m_names;
     qsizetype m_rowsMax = kRowsAtFirst;
     QRect m_plot;
     QWidget* m_table;

@@ -4,8 +4,8 @@
 
 #include "ui/overview/brokers_card.h"
 #include "ui/overview/leadership_history.h"
-#include "ui/overview/sentence_label.h"
 #include "ui/shell/page.h"
+#include "ui/shell/sentence_label.h"
 
 #include <QElapsedTimer>
 
@@ -99,7 +99,7 @@ private:
     charts::TimeAxis* m_axis;
     LeadershipHistory m_history;
     QList<BrokerFacts> m_facts;
-    ClusterNames m_names;
+    shell::ClusterNames m_names;
     QTimer* m_refreshTimer;
     QElapsedTimer m_sinceRefresh;
 

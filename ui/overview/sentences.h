@@ -10,6 +10,9 @@
 
 namespace ui::overview {
 
+/// The sentences of the page's cards begin at one edge, because their labels get at least this much room.
+inline constexpr int kLabelWidthMin = 130;
+
 struct Sentence {
     QString text;
     theme::Tone tone = theme::Tone::Neutral;

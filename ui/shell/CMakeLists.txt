@@ -5,5 +5,5 @@ samsa_ui_library(ui_shell
           sidebar_health.cpp single_instance.cpp status_bar.cpp tab.cpp tab_list.cpp tab_strip.cpp task_list.cpp
           page_keys.cpp unreachable.cpp window_input.cpp window_state.cpp window_language.cpp
           about_dialog.cpp main_window_header.cpp sidebar_rows.cpp topic_links.cpp topic_memory.cpp manual_link.cpp
-          topic_commands.cpp stored_places.cpp
+          topic_commands.cpp stored_places.cpp sentence_label.cpp
   LINKS ui_widgets models_base models_session $<TARGET_NAME_IF_EXISTS:Qt6::DBus> Qt6::Network)

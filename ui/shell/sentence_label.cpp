@@ -1,8 +1,9 @@
-#include "ui/overview/sentence_label.h"
+#include "ui/shell/sentence_label.h"
 
 #include "models/base/format.h"
 #include "models/session/cluster_session.h"
 #include "ui/shell/pieces.h"
+#include "ui/widgets/doubt.h"
 
 #include <QEvent>
 #include <QPainter>
@@ -10,7 +11,7 @@
 #include <QTextLayout>
 #include <cmath>
 
-namespace ui::overview {
+namespace ui::shell {
 
 namespace {
 
@@ -71,7 +72,7 @@ void SentenceLabel::set(const QString& sentence, const QStringList& names, const
         if (shownNames.last() != name)
             shown.replace(name, shownNames.last());
     }
-    setToolTip(shown == sentence ? QString() : shell::plainToolTip(models::format::inOrder(sentence)));
+    setToolTip(shown == sentence ? QString() : plainToolTip(models::format::inOrder(sentence)));
     shown = models::format::inOrder(shown);
     if (shown != m_shown || shownNames != m_shownNames) {
         m_shown = shown;
@@ -89,6 +90,35 @@ void SentenceLabel::setQuiet(bool isQuiet) {
     m_heights.clear();
     updateGeometry();
     update();
+}
+
+void SentenceLabel::setDoubt(const QString& reason, const QString& part) {
+    if (m_doubt == nullptr)
+        m_doubt = new widgets::Doubt(this);
+    m_doubtReason = reason;
+    m_doubtedPart = !part.isEmpty() && m_shown.contains(part) ? part : m_shown;
+    placeDoubt();
+}
+
+void SentenceLabel::resizeEvent(QResizeEvent* event) {
+    PlainLabel::resizeEvent(event);
+    placeDoubt();
+}
+
+/// Of a part that wraps, the last line is marked.
+void SentenceLabel::placeDoubt() {
+    if (m_doubt == nullptr)
+        return;
+    if (m_doubtReason.isEmpty() || m_doubtedPart.isEmpty())
+        return m_doubt->mark({}, {}, {});
+    QTextLayout layout;
+    const int top = (height() - layOut(layout, width())) / 2;
+    const auto start = static_cast<int>(m_shown.indexOf(m_doubtedPart));
+    const int end = start + static_cast<int>(m_doubtedPart.size());
+    const QTextLine line = layout.lineForTextPosition(end - 1);
+    const QRectF area(QPointF(line.cursorToX(std::max(start, line.textStart())), top + line.y()),
+                      QPointF(line.cursorToX(end), top + line.y() + line.height()));
+    m_doubt->mark(area.normalized().toAlignedRect(), m_doubtedPart, m_doubtReason);
 }
 
 int SentenceLabel::heightForWidth(int width) const {
@@ -147,4 +177,4 @@ int SentenceLabel::layOut(QTextLayout& layout, int width) const {
     return static_cast<int>(std::ceil(y));
 }
 
-} // namespace ui::overview
+} // namespace ui::shell

@@ -10,10 +10,11 @@ namespace models::session {
 class ClusterSession;
 }
 
-namespace ui::overview {
+namespace ui::widgets {
+class Doubt;
+}
 
-/// The sentences of the page's cards begin at one edge, because their labels get at least this much room.
-inline constexpr int kLabelWidthMin = 130;
+namespace ui::shell {
 
 /// Shortens the names of a cluster's topics and groups by the parts that all of their kind share.
 class ClusterNames {
@@ -39,19 +40,26 @@ public:
     void set(const QString& sentence, const QStringList& names, const ClusterNames& shortener);
     /// A quiet sentence is gray, and has no bold words.
     void setQuiet(bool isQuiet);
+    /// Marks `part` of the sentence, or all of it if it has no such part. Call it after set().
+    void setDoubt(const QString& reason, const QString& part);
     [[nodiscard]] int heightForWidth(int width) const override;
 
 protected:
     void paintEvent(QPaintEvent* event) override;
     void changeEvent(QEvent* event) override;
+    void resizeEvent(QResizeEvent* event) override;
 
 private:
     int layOut(QTextLayout& layout, int width) const;
+    void placeDoubt();
 
     QString m_shown;
     QStringList m_shownNames;
+    widgets::Doubt* m_doubt = nullptr;
+    QString m_doubtReason;
+    QString m_doubtedPart;
     bool m_isQuiet = false;
     mutable QHash<int, int> m_heights; ///< By width. Layouts ask for the same few again and again.
 };
 
-} // namespace ui::overview
+} // namespace ui::shell
