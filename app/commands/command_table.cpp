@@ -102,6 +102,7 @@ const QList<Command>& commandTable() {
         {u"send"_s, Text::tr("send a message or test data, with the topic's schema"), sendSyntax, runSend},
         {u"produce"_s, Text::tr("send the lines of standard input to a topic"), produceSyntax, runProduce},
         {u"import"_s, Text::tr("send the messages in a file"), importSyntax, runImport},
+        {u"review"_s, Text::tr("list the trouble that has not happened yet"), reviewSyntax, runReview},
         {u"watch"_s, Text::tr("report a cluster's alerts without a window"), watchSyntax, runWatch},
         {u"mcp"_s, Text::tr("serve AI assistants over the Model Context Protocol"), mcpSyntax, runMcp},
         {u"use"_s, Text::tr("show or choose the current cluster"), useSyntax, runUse},

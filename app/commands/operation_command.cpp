@@ -5,6 +5,7 @@
 #include "app/commands/inputs.h"
 #include "app/commands/option_groups.h"
 #include "app/commands/printing.h"
+#include "app/commands/review_text.h"
 #include "app/commands/table_text.h"
 #include "app/common/current_cluster.h"
 #include "app/common/exit_code.h"
@@ -106,7 +107,7 @@ models::Result<int> runParsed(const models::operations::Operation& operation, co
         return confirmAndApply(*cluster, pipeline, TRY(plan), parsed);
     }
     // The profile knows a cluster by its saved connection, which only lock() finds for an address.
-    if (address.onlyIdentity && address.name.isEmpty() && !address.isEmpty())
+    if ((address.onlyIdentity || operation.needs.savedSettings) && address.name.isEmpty() && !address.isEmpty())
         (void)cluster->lock();
     auto context = cluster->context();
     auto answer = TRY(operation.query(arguments, context));
@@ -121,6 +122,8 @@ models::Result<int> runParsed(const models::operations::Operation& operation, co
     const bool writesFile = !output.isEmpty() && output != u"-";
     if (writesFile)
         TRY(models::writeFile(output, answer.sections.first().table.rows.first().cells.first().text.toUtf8()));
+    if (const auto* review = std::any_cast<models::review::Review>(&answer.detail); review != nullptr && !parsed.json())
+        return printOutput(reviewText(*review, context.cluster()), answer.ok ? kOk : kNotOk);
     if (!parsed.json() && answer.sections.size() == 1 && isBareText(answer.sections.first())) {
         for (const auto& note : answer.notes) // Standard output may be going to a file.
             common::printToStderr(note);
@@ -151,6 +154,10 @@ const models::operations::Operation& sendOperation() {
     return *models::workbench::allOperations().find(kSendOperation.toString());
 }
 
+const models::operations::Operation& reviewOperation() {
+    return *models::workbench::allOperations().find(QStringLiteral("finding list"));
+}
+
 } // namespace
 
 int runOperation(const models::operations::Operation& operation, const QByteArrayList& words) {
@@ -169,6 +176,16 @@ models::Result<int> runSend(const Parsed& parsed) {
     if (!parsed.optionsEnded || parsed.text("value") != u"-") // "-- -" is a dash as the value.
         withInput.own = withStandardInput(parsed.own);
     return runParsed(sendOperation(), withInput);
+}
+
+Syntax reviewSyntax() {
+    Syntax syntax = syntaxOf(reviewOperation());
+    syntax.command = QStringLiteral("review");
+    return syntax;
+}
+
+models::Result<int> runReview(const Parsed& parsed) {
+    return runParsed(reviewOperation(), parsed);
 }
 
 } // namespace app::commands

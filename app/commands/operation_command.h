@@ -11,4 +11,8 @@ int runOperation(const models::operations::Operation& operation, const QByteArra
 models::Result<int> runSend(const Parsed& parsed);
 Syntax sendSyntax();
 
+/// Runs `samsa review`, which is the short name of `samsa finding list`.
+models::Result<int> runReview(const Parsed& parsed);
+Syntax reviewSyntax();
+
 } // namespace app::commands

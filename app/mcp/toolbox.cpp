@@ -268,8 +268,9 @@ void Toolbox::leaveOutProduction(models::operations::Answer& connections) {
 Result<QJsonObject> Toolbox::runQuery(Call& call, const Operation& operation) {
     const auto arguments = TRY(argumentsOf(operation, call.arguments));
     const auto cluster = TRY(open(call, operation.needs.cluster() || operation.noun() == u"audit"));
-    // The changes of an address are logged under its saved connection, which only lock() finds.
-    if (operation.noun() == u"audit" && call.address.name.isEmpty() && !call.address.isEmpty())
+    // The profile knows an address by its saved connection, which only lock() finds.
+    if ((operation.noun() == u"audit" || operation.needs.savedSettings) && call.address.name.isEmpty() &&
+        !call.address.isEmpty())
         std::ignore = cluster->lock();
     auto context = cluster->context();
     if (operation.id == u"audit describe")

@@ -1,4 +1,5 @@
 samsa_qt_library(models_review
+  OPERATIONS list_findings.cpp fix_finding.cpp accept_finding.cpp
   SOURCES
     check_access.cpp
 
@@ -6,12 +7,12 @@ samsa_qt_library(models_review
 
     check_cleaning.cpp
 
-    check_consumers.cpp
+    check_consumers.cpp consumer_limits.cpp read_groups.cpp
 
     check_disks.cpp
     check_waste.cpp
 
-    facts.cpp finding.cpp review.cpp
+    facts.cpp finding.cpp open_clients.cpp read_facts.cpp review.cpp review_cluster.cpp review_log.cpp
   LINKS models_base models_client models_operations models_store
   PRIVATE_LINKS models_access models_changes models_compaction models_diagnosis models_groups models_maintenance
     models_past models_series models_topics models_wire)

@@ -1,17 +1,20 @@
 #include "models/review/consumer_limits.h"
 
+#include "models/topics/cleanup_settings.h"
+
 namespace models::review {
 
 using namespace Qt::StringLiterals;
 
 RetentionLimits retentionOf(const Facts& facts, const QString& topic) {
     const auto* settings = facts.settingsOf(topic);
-    if (settings == nullptr || !settings->text(u"cleanup.policy"_s).contains(u"delete"))
+    if (settings == nullptr)
         return {};
-    const auto limit = [settings](const QString& name) {
-        return std::max<qint64>(-1, settings->number(name).value_or(-1));
-    };
-    return {limit(u"retention.ms"_s), limit(u"retention.bytes"_s)};
+    topics::SettingValues values;
+    for (const auto& name : {u"cleanup.policy"_s, u"retention.ms"_s, u"retention.bytes"_s})
+        values.insert(name, settings->text(name));
+    const auto cleanup = topics::CleanupSettings::of(values);
+    return {deletesByAge(cleanup) ? cleanup.retentionMs : -1, deletesBySize(cleanup) ? cleanup.retentionBytes : -1};
 }
 
 qint64 riskyShareOf(qint64 limit) {

@@ -96,6 +96,9 @@ void registerOperations(operations::Registry& registry);
 namespace models::backup {
 void registerOperations(operations::Registry& registry);
 }
+namespace models::review {
+void registerOperations(operations::Registry& registry);
+}
 
 namespace models::workbench {
 
@@ -127,6 +130,7 @@ const operations::Registry& allOperations() {
         state::registerOperations(made);
         inventory::registerOperations(made);
         backup::registerOperations(made);
+        review::registerOperations(made);
         alerts::registerOperations(made);
         connections::registerOperations(made);
         localcluster::registerOperations(made);

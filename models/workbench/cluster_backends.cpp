@@ -20,6 +20,7 @@
 #include "models/prometheus/prometheus_client.h"
 #include "models/providers/provider_admin.h"
 #include "models/registry/subject_client.h"
+#include "models/review/open_clients.h"
 #include "models/secrets/secret_client.h"
 #include "models/series/history.h"
 #include "models/session/observer.h"
@@ -45,6 +46,7 @@ void provideKafka(operations::Backends& backends, const Result<std::shared_ptr<c
         const auto open = TRY(handle);
         return std::make_shared<activity::Reconstructor>(open->config(), sharedHistory().value_or(nullptr));
     });
+    backends.provide<review::OpenClients>([] { return std::make_shared<review::OpenClients>(); });
     if (handle)
         compaction::provideEstimator(backends, (*handle)->config());
 }

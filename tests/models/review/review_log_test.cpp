@@ -1,0 +1,74 @@
+#include "models/review/review_log.h"
+#include "models/store/database.h"
+#include "tests/support/test_registry.h"
+
+#include <QTemporaryDir>
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace models;
+using namespace models::review;
+
+class ReviewLogTest : public QObject {
+    Q_OBJECT
+    std::unique_ptr<QTemporaryDir> m_folder;
+    std::shared_ptr<store::Database> m_database;
+    const QString m_cluster = u"c-1"_s;
+    const QString m_kind = u"single-replica"_s;
+
+    [[nodiscard]] Review reviewAt(qint64 timeMs, const QStringList& subjects,
+                                  Severity severity = Severity::Moderate) const {
+        return {.takenMs = timeMs,
+                .clusterId = u"a"_s,
+                .findings = {{.kind = m_kind, .severity = severity, .subjects = subjects}}};
+    }
+    [[nodiscard]] Finding recorded(const Review& review) const {
+        return record(*m_database, m_cluster, review).value().findings.value(0);
+    }
+    void acceptOrdersAndPayments() const {
+        const auto first = record(*m_database, m_cluster, reviewAt(1, {u"orders"_s, u"payments"_s})).value();
+        QVERIFY(accept(*m_database, m_cluster, first, m_kind, u"They are caches."_s).value().findings[0].isAccepted());
+    }
+
+private slots:
+    void init() {
+        m_database.reset();
+        m_folder = std::make_unique<QTemporaryDir>();
+        m_database = store::Database::open(m_folder->filePath(u"samsa.db"_s)).value();
+    }
+
+    void anAcceptanceHoldsUntilTheFindingWorsens() {
+        acceptOrdersAndPayments();
+        QCOMPARE(recorded(reviewAt(2, {u"orders"_s}, Severity::Minor)).acceptedFor, u"They are caches."_s);
+        QVERIFY(!recorded(reviewAt(3, {u"orders"_s}, Severity::Severe)).isAccepted());
+        QVERIFY(!recorded(reviewAt(4, {u"orders"_s, u"refunds"_s})).isAccepted());
+    }
+    void anAcceptanceNeedsAReasonAndCanBeTakenBack() {
+        acceptOrdersAndPayments();
+        const auto last = lastReview(*m_database, m_cluster).value();
+        QVERIFY(!accept(*m_database, m_cluster, last, m_kind, u" "_s));
+        QCOMPARE(summaries(*m_database).value().value(m_cluster), (Summary{.takenMs = 1, .accepted = 1}));
+        QVERIFY(!reopen(*m_database, m_cluster, last, m_kind).value().findings[0].isAccepted());
+        QCOMPARE(summaries(*m_database).value().value(m_cluster), (Summary{.takenMs = 1, .moderate = 1}));
+    }
+    void anAcceptanceBelongsToOneCluster() {
+        acceptOrdersAndPayments();
+        QVERIFY(!record(*m_database, u"c-2"_s, reviewAt(2, {u"orders"_s})).value().findings[0].isAccepted());
+        auto recreated = reviewAt(3, {u"orders"_s});
+        recreated.clusterId = u"b"_s;
+        const auto finding = recorded(recreated);
+        QVERIFY(!finding.isAccepted());
+        QCOMPARE(finding.foundMs, 3);
+    }
+    void aFindingKeepsItsDateUntilItIsSeenToBeGone() {
+        QCOMPARE(recorded(reviewAt(1, {u"orders"_s})).foundMs, 1);
+        QVERIFY(record(*m_database, m_cluster, {.takenMs = 2, .gaps = {{m_kind, {}, {}}}}));
+        QCOMPARE(summaries(*m_database).value().value(m_cluster), (Summary{.takenMs = 2, .isComplete = false}));
+        QCOMPARE(recorded(reviewAt(3, {u"orders"_s})).foundMs, 1);
+        QVERIFY(record(*m_database, m_cluster, {.takenMs = 4}));
+        QCOMPARE(recorded(reviewAt(5, {u"orders"_s})).foundMs, 5);
+    }
+};
+
+SAMSA_TEST(ReviewLogTest)
+#include "review_log_test.moc"
