@@ -3,6 +3,7 @@
 #include "models/backup/probes.h"
 #include "models/backup/restore.h"
 #include "models/backup/text.h"
+#include "models/base/failure_names.h"
 #include "models/base/names.h"
 #include "models/changes/cluster_reads.h"
 #include "models/operations/shell_text.h"
@@ -147,6 +148,21 @@ Result<Selection> selectToContinue(const Archive& archive, const RestoreBackup& 
         return select(archive, earlier).value_or(selection);
     }
     return selection;
+}
+
+/// Samsa creates the record of resends by itself, so a cluster may have one before anything is restored. That must not
+/// stop the restore of the other topics.
+Result<void> keepOwnResendRecord(const RestoreBackup& request, const client::ClusterMetadata& metadata,
+                                 Selection& selection) {
+    const QString name = kResendRecordTopic.toString();
+    const auto* existing = existingTopic(metadata, name);
+    if (existing == nullptr || !selection.topics.contains(name) || request.choice.topics.contains(name) ||
+        request.renames.contains(name) || TRY(journalOf(journalPath(metadata.clusterId, name), existing)))
+        return {};
+    if (selection.topics.take(name).topic.id != existing->topicId)
+        selection.warnings.append(Text::tr("This cluster keeps its own record of resends, so dead letters that were "
+                                           "sent again before the backup may count as open."));
+    return {};
 }
 
 /// The offset from which a restore has sent all that it wanted, or -1 if it has left out messages after its first one.
@@ -379,6 +395,7 @@ QList<client::AclRule> TopicRestore::acls(const RestoreBackup& request) const {
 Result<Restore> prepareRestore(operations::Context& context, const Archive& archive, const RestoreBackup& request) {
     const auto metadata = TRY(changes::metadataOf(context));
     Restore restore{TRY(selectToContinue(archive, request, metadata))};
+    TRY(keepOwnResendRecord(request, metadata, restore.selection));
     TRY(checkRenames(request, restore.selection));
     restore.brokers = static_cast<int>(metadata.brokers.size());
     const auto readers = TRY(readersOfTargets(context, request, restore.selection, metadata));

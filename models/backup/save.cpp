@@ -186,7 +186,7 @@ private:
             const auto read = saveTopics();
             if (!read && (m_fatal || !m_stopper.check() || std::ranges::any_of(m_survey.topics, hasError)))
                 return read;
-            const auto disturbed = findDisturbed(request, m_survey, m_saved.point, probes);
+            const auto disturbed = findDisturbed(m_context, request, m_survey, m_saved.point, probes);
             if (!read && (!disturbed || disturbed->truncated.isEmpty())) // Only a truncation explains the failure.
                 return read;
             if (TRY(disturbed).isEmpty())

@@ -1,19 +1,23 @@
 #include "models/backup/survey.h"
 
 #include "models/access/access_reads.h"
-#include "models/access/names.h"
+#include "models/access/evaluator.h"
 #include "models/backup/continuity.h"
 #include "models/backup/cut.h"
 #include "models/backup/text.h"
+#include "models/base/failure_names.h"
 #include "models/base/names.h"
 #include "models/changes/cluster_reads.h"
 #include "models/masking/saved_masks.h"
 #include "models/registry/subject_client.h"
+#include "models/state/bulk_topics.h"
 #include "models/state/cluster_state.h"
 #include "models/topics/topic_contents.h"
 #include "models/wire/admin_client.h"
+#include "models/wire/maintenance_client.h"
 
 #include <QJsonDocument>
+#include <set>
 
 namespace models::backup {
 
@@ -23,13 +27,22 @@ namespace {
 
 constexpr int kQuestionThreads = 16;
 
-Result<topics::TopicList> matchingTopics(const client::ClusterMetadata& metadata, const QStringList& patterns) {
+/// Without the record of resends, a restored cluster would send its dead letters again. The record describes the
+/// original messages, so a masked backup has no use for it.
+bool isSavedByPattern(const QString& topic, const SaveRequest& request) {
+    return topic == kResendRecordTopic ? !request.isMasked : !isInternalTopic(topic);
+}
+
+Result<topics::TopicList> matchingTopics(const client::ClusterMetadata& metadata, const SaveRequest& request) {
+    const QStringList& patterns = request.topics;
+    const QSet<QString> named(patterns.cbegin(), patterns.cend());
+    QStringList globs = patterns;
+    globs.removeIf([](const QString& pattern) { return !hasWildcards(pattern); });
     topics::TopicList found;
     for (const auto& topic : metadata.topics) {
-        const auto matches = [&topic](const QString& pattern) {
-            return pattern == topic.name || (!isInternalTopic(topic.name) && matchesGlob(pattern, topic.name));
-        };
-        if (!std::ranges::any_of(patterns, matches))
+        const auto matches = [&topic](const QString& glob) { return matchesGlob(glob, topic.name); };
+        if (!named.contains(topic.name) &&
+            !(isSavedByPattern(topic.name, request) && std::ranges::any_of(globs, matches)))
             continue;
         if (ownerOfTopic(topic.name) == TopicOwner::Kafka)
             return fail(ErrorCode::Refused, topic.name, Text::tr("Kafka keeps its own state in this topic"));
@@ -43,34 +56,72 @@ Result<topics::TopicList> matchingTopics(const client::ClusterMetadata& metadata
     return found;
 }
 
-void readSettings(wire::AdminClient& admin, SavedTopic& topic) {
-    const auto entries = admin.configs({client::ResourceKind::Topic, topic.name});
-    if (!entries)
-        return topic.unread.append(u"settings"_s);
-    for (const auto& entry : *entries) {
-        if (!entry.value || !state::isPortableSetting(entry.name))
-            continue;
-        if (entry.source == client::ConfigSource::Topic)
-            topic.settings.insert(entry.name, *entry.value);
-        else if (kLastingSettings.contains(entry.name))
-            topic.inherited.insert(entry.name, *entry.value);
+void takeSettings(const QList<client::ConfigEntry>& entries, SavedTopic& topic) {
+    for (const auto& entry : entries) {
+        const bool isOwn = entry.source == client::ConfigSource::Topic;
+        if (entry.value && (isOwn || kLastingSettings.contains(entry.name)) && state::isPortableSetting(entry.name))
+            (isOwn ? topic.settings : topic.inherited).insert(entry.name, *entry.value);
     }
+}
+
+/// What a request for many topics has not brought is asked for one by one.
+void readSettings(operations::Context& context, wire::AdminClient& admin, QList<TopicSurvey>& surveys) {
+    using Configs = wire::MaintenanceClient::Configs;
+    QStringList names;
+    for (const auto& survey : std::as_const(surveys))
+        names.append(survey.topic.name);
+    const Configs known =
+        state::hasBulkTopics(context) ? admin.maintenance().topicConfigs(names, {}).value_or(Configs()) : Configs();
+    TopicSurvey* const all = surveys.data();
+    (void)inParallel(surveys.size(), kQuestionThreads, [&](qsizetype i, int) -> Result<void> {
+        SavedTopic& topic = all[i].topic;
+        const auto found = known.constFind(topic.name);
+        if (const auto entries =
+                found != known.cend() ? *found : admin.configs({client::ResourceKind::Topic, topic.name}))
+            takeSettings(*entries, topic);
+        else
+            topic.unread.append(u"settings"_s);
+        return {};
+    });
 }
 
 void readAcls(operations::Context& context, QList<TopicSurvey>& surveys) {
     const auto acls = access::readAcls(context);
+    const access::Evaluator all(acls.value_or(QList<client::AclRule>()));
     for (auto& survey : surveys) {
         SavedTopic& topic = survey.topic;
         if (!acls && acls.error().code != ErrorCode::Unsupported) // A cluster without an authorizer has none.
             topic.unread.append(u"acls"_s);
-        const QStringList groups = topic.groups.keys();
-        for (const auto& rule : acls.value_or(QList<client::AclRule>()))
-            if (access::covers(rule, client::AclResource::Topic, topic.name) ||
-                std::ranges::any_of(groups, [&rule](const QString& group) {
-                    return access::covers(rule, client::AclResource::Group, group);
-                }))
-                topic.acls.append(rule);
+        QList<int> covering = all.relevantRules({{}, {}, client::AclResource::Topic, topic.name});
+        for (const auto& group : topic.groups.keys())
+            covering += all.relevantRules({{}, {}, client::AclResource::Group, group});
+        for (const int i : std::set<int>(covering.cbegin(), covering.cend()))
+            topic.acls.append(all.rules().at(i));
     }
+}
+
+using Spans = QMap<int, wire::TopicScan::Span>;
+
+/// Where the logs of all topics begin, and where their committed messages end. It asks each broker twice.
+Result<QHash<QString, Spans>> readSpans(operations::Context& context, const QList<TopicSurvey>& surveys) {
+    auto* admin = TRY(context.backend<wire::AdminClient>());
+    QHash<QString, Spans> all;
+    for (const auto at : {client::OffsetAt::Earliest, client::OffsetAt::Latest}) {
+        QList<client::OffsetQuery> queries;
+        for (const auto& survey : surveys)
+            for (int partition = 0; partition < survey.ends.size(); ++partition)
+                queries.append({{survey.topic.name, partition}, at});
+        for (const auto& answer : TRY(admin->offsets(queries, true))) {
+            auto& span = all[answer.partition.topic][answer.partition.partition];
+            if (answer.error)
+                span.error = answer.error;
+            else if (at == client::OffsetAt::Earliest)
+                span.begin = std::max<qint64>(0, answer.offset);
+            else
+                span.end = std::max(span.begin, answer.offset);
+        }
+    }
+    return all;
 }
 
 /// Notes the topics that the newest point has, or remembers, and that the cluster no longer has.
@@ -333,13 +384,14 @@ Result<Survey> surveyCluster(operations::Context& context, const Archive& archiv
                              Probes* saving) {
     auto* admin = TRY(context.backend<wire::AdminClient>());
     const auto metadata = TRY(changes::metadataOf(context));
-    const auto states = TRY(matchingTopics(metadata, request.topics));
+    const auto states = TRY(matchingTopics(metadata, request));
     Survey survey{{metadata.clusterId, context.cluster().name}};
     survey.point.clusterKey = context.cluster().key;
     for (const auto& topic : metadata.topics)
         survey.allTopics.insert(topic.name);
     for (const auto& pattern : request.topics) {
-        if (std::ranges::any_of(states, [&](const auto* each) { return matchesGlob(pattern, each->name); }))
+        const auto matches = [&pattern](const auto* each) { return matchesGlob(pattern, each->name); };
+        if (hasWildcards(pattern) ? std::ranges::any_of(states, matches) : survey.allTopics.contains(pattern))
             continue;
         survey.warnings.append(Text::tr("No topic matches %1.").arg(pattern));
         if (!hasWildcards(pattern))
@@ -359,11 +411,7 @@ Result<Survey> surveyCluster(operations::Context& context, const Archive& archiv
         survey.topics.append(each);
     }
     TRY(readMasks(context, request, survey));
-    TopicSurvey* const all = survey.topics.data();
-    (void)inParallel(states.size(), kQuestionThreads, [&](qsizetype i, int) -> Result<void> {
-        readSettings(*admin, all[i].topic);
-        return {};
-    });
+    readSettings(context, *admin, survey.topics);
     if (saving == nullptr) {
         TRY(estimateCut(context, request, survey.topics));
         TRY(compareWithPlace(archive, request.isFull, nullptr, survey));
@@ -376,13 +424,15 @@ Result<Survey> surveyCluster(operations::Context& context, const Archive& archiv
     return survey;
 }
 
-Result<Disturbed> findDisturbed(const SaveRequest& request, const Survey& survey, const Point& saved, Probes& probes) {
+Result<Disturbed> findDisturbed(operations::Context& context, const SaveRequest& request, const Survey& survey,
+                                const Point& saved, Probes& probes) {
+    const auto allSpans = TRY(readSpans(context, survey.topics));
     Disturbed disturbed;
     Result<void> outcome;
     std::mutex mutex;
     const auto look = [&](const SavedTopic& before, wire::TopicScan& scan) -> Result<void> {
         const SavedTopic after = saved.topics.value(before.name);
-        const auto spans = TRY(scan.spans(before.name, {.fromMs = {}, .partitions = {}, .readCommitted = true}));
+        const auto spans = allSpans.value(before.name);
         const bool isTruncated = !TRY(truncatedPartitions(scan, after, spans)).isEmpty();
         bool isCompacted = false;
         for (int i = 0; i < after.partitions.size(); ++i) {

@@ -54,7 +54,8 @@ struct Disturbed {
 Result<Survey> surveyCluster(operations::Context& context, const Archive& archive, const SaveRequest& request,
                              Probes* saving);
 /// Looks at the logs again. `saved` is what the run has made of the survey.
-Result<Disturbed> findDisturbed(const SaveRequest& request, const Survey& survey, const Point& saved, Probes& probes);
+Result<Disturbed> findDisturbed(operations::Context& context, const SaveRequest& request, const Survey& survey,
+                                const Point& saved, Probes& probes);
 /// Moves the survey to a new cut, and builds on `saved` where the log has not been truncated.
 Result<void> surveyAgain(operations::Context& context, const SaveRequest& request, Survey& survey, const Point& saved,
                          Probes& probes);

@@ -121,7 +121,12 @@ QHash<QString, QStringList> readersByTopic(Context& context) {
 
 Result<client::ClusterMetadata> metadataOf(Context& context) {
     auto* admin = TRY(context.backend<wire::AdminClient>());
-    return context.once(u"changes/metadata"_s, [admin] { return admin->metadata(); });
+    return context.once(u"changes/metadata"_s, [admin] {
+        auto metadata = admin->metadata();
+        if (metadata) // topicIn() relies on the order.
+            std::ranges::sort(metadata->topics, {}, &client::TopicState::name);
+        return metadata;
+    });
 }
 
 Result<QList<client::ConfigEntry>> settingsOf(Context& context, const client::ConfigResource& resource) {
@@ -157,8 +162,8 @@ Certainty groupVisibility(Context& context) {
 }
 
 const client::TopicState* topicIn(const client::ClusterMetadata& metadata, const QString& name) {
-    const auto found = std::ranges::find(metadata.topics, name, &client::TopicState::name);
-    return found == metadata.topics.end() ? nullptr : &*found;
+    const auto found = std::ranges::lower_bound(metadata.topics, name, {}, &client::TopicState::name);
+    return found == metadata.topics.end() || found->name != name ? nullptr : &*found;
 }
 
 const client::PartitionState& offsetsPartitionOf(const QString& group, const client::TopicState& offsets) {

@@ -7,6 +7,7 @@
 #include <QRandomGenerator>
 #include <algorithm>
 #include <array>
+#include <set>
 
 namespace models::providers {
 
@@ -72,15 +73,16 @@ Result<AclDecision> ProviderAdmin::decideAcls(operations::Context& context, cons
     if (!add.simple.isEmpty() || !remove.simple.isEmpty())
         return noSimpleAcls();
     AclDecision decision;
-    decision.before = decision.after = TRY(storedAcls(context, add.native + remove.native)).native;
+    decision.before = TRY(storedAcls(context, add.native + remove.native)).native;
+    const std::set<client::AclRule> before(decision.before.cbegin(), decision.before.cend());
+    auto after = before;
     for (const auto& rule : remove.native)
-        if (decision.after.removeAll(rule) > 0)
+        if (after.erase(rule) > 0)
             decision.remove.native.append(rule);
     for (const auto& rule : add.native)
-        if (!decision.before.contains(rule) && !decision.add.native.contains(rule))
+        if (!before.contains(rule) && after.insert(rule).second)
             decision.add.native.append(rule);
-    decision.after += decision.add.native;
-    std::sort(decision.after.begin(), decision.after.end());
+    decision.after = {after.cbegin(), after.cend()};
     return decision;
 }
 

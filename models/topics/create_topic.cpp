@@ -53,6 +53,19 @@ Result<client::NewTopic> shapedLike(const QString& like, client::NewTopic topic,
     return topic;
 }
 
+/// The existing topic whose name differs from `name` only in dots and underscores, or an empty text.
+QString topicWithSameMetrics(operations::Context& context, const client::ClusterMetadata& metadata,
+                             const QString& name) {
+    const auto folded = [](QString topic) { return topic.replace(u'.', u'_'); };
+    const auto byFoldedName = context.once(u"topics/by-folded-name"_s, [&] {
+        QHash<QString, QString> names;
+        for (const auto& topic : metadata.topics)
+            names.insert(folded(topic.name), topic.name);
+        return names;
+    });
+    return byFoldedName.value(folded(name));
+}
+
 /// The settings in the order of their names, with secrets masked.
 QMap<QString, QString> shownSettings(const client::NewTopic& topic) {
     QMap<QString, QString> settings;
@@ -165,11 +178,9 @@ Result<operations::Plan> CreateTopic::plan(operations::Context& context) const {
         if (const QString warning = implausibleValueWarning(setting, value); !warning.isEmpty())
             plan.warnings.append(warning);
     }
-    const QString folded = QString(name).replace(u'.', u'_');
-    for (const auto& other : metadata.topics)
-        if (other.name.size() == folded.size() && QString(other.name).replace(u'.', u'_') == folded)
-            plan.warnings.append(Text::tr("%1 differs only in '.' and '_': their metrics collide, and Kafka refuses it")
-                                     .arg(other.name));
+    if (const QString other = topicWithSameMetrics(context, metadata, name); !other.isEmpty())
+        plan.warnings.append(
+            Text::tr("%1 differs only in '.' and '_': their metrics collide, and Kafka refuses it").arg(other));
     if (decided.replicationFactor == 1 && metadata.brokers.size() > 1)
         plan.warnings.append(Text::tr("With a single replica, losing one broker loses messages."));
     plan.undo = DeleteTopic{name};

@@ -26,6 +26,9 @@
 namespace models::wire {
 namespace {
 
+/// Kafka's controller refuses a request that needs more than 10,000 records, and each ACL is one.
+constexpr qsizetype kAclsPerRequest = 5000;
+
 constexpr std::int16_t kInvalidRequest = 42;
 constexpr std::int16_t kResourceNotFound = 91; ///< nobody has such a credential
 constexpr std::int16_t kUnacceptableCredential = 93;
@@ -200,7 +203,13 @@ Result<QList<client::ScramUser>> AccessClient::scramUsers(std::chrono::milliseco
     return all;
 }
 
-Result<void> AccessClient::createAcls(const client::ApprovedPlan&, const QList<client::AclRule>& rules, std::chrono::milliseconds timeout) {
+Result<void> AccessClient::createAcls(const client::ApprovedPlan& plan, const QList<client::AclRule>& rules,
+                                      std::chrono::milliseconds timeout) {
+    if (rules.size() > kAclsPerRequest) {
+        for (qsizetype first = 0; first < rules.size(); first += kAclsPerRequest)
+            TRY(asSteps(first == 0, createAcls(plan, rules.mid(first, kAclsPerRequest), timeout)));
+        return {};
+    }
     const QString what = Attempt::tr("add ACLs");
     if (rules.isEmpty())
         return {};
@@ -219,7 +228,13 @@ Result<void> AccessClient::createAcls(const client::ApprovedPlan&, const QList<c
     return firstAclError(what, answer.results);
 }
 
-Result<void> AccessClient::deleteAcls(const client::ApprovedPlan&, const QList<client::AclRule>& rules, std::chrono::milliseconds timeout) {
+Result<void> AccessClient::deleteAcls(const client::ApprovedPlan& plan, const QList<client::AclRule>& rules,
+                                      std::chrono::milliseconds timeout) {
+    if (rules.size() > kAclsPerRequest) {
+        for (qsizetype first = 0; first < rules.size(); first += kAclsPerRequest)
+            TRY(asSteps(first == 0, deleteAcls(plan, rules.mid(first, kAclsPerRequest), timeout)));
+        return {};
+    }
     const QString what = Attempt::tr("delete ACLs");
     if (rules.isEmpty())
         return {};

@@ -120,9 +120,11 @@ Result<AdminClient::Private::PartitionsByLeader>
 AdminClient::Private::leadersOf(const QList<TopicPartition>& partitions) {
     protocol::MetadataRequest request;
     request.allowAutoTopicCreation = false;
-    auto& asked = *request.topics;
+    QSet<QString> names;
     for (const auto& partition : partitions)
-        topicOf(asked, partition.topic);
+        names.insert(partition.topic);
+    for (const auto& name : std::as_const(names))
+        request.topics->emplace_back().name = name.toStdString();
     const auto answer = router.any<protocol::MetadataResponse>(request, Attempt::tr("metadata"),
                                                                {.first = 4}); // older ones would create them
     if (!answer)

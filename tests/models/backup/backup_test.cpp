@@ -43,6 +43,16 @@ private slots:
                       "dev backup forget g; says 'No backup of this cluster' samsa backup status -c dev\n");
     }
 
+    void aPatternSavesTheRecordOfResends() {
+        VERIFY_SCRIPT("put __samsa_resends 1 3; put __vendor_sends 1 3; put sends 1 2\n"
+                      "says 'Back up 2 topics' dev backup create re -t '*sends'\n"
+                      "dev topic delete sends --no-copy; dev backup restore re; same $(get sends) 1,2\n"
+                      "dev topic delete sends __samsa_resends --no-copy\n"
+                      "dev backup restore re; same $(get __samsa_resends) 1,2,3\n"
+                      "dev topic delete sends __samsa_resends --no-copy; put __samsa_resends 9 9\n"
+                      "says 'its own record of resends' dev backup restore re; same $(get __samsa_resends) 9\n");
+    }
+
     void expiredMessagesAndANewTopicAreNoticed() {
         VERIFY_SCRIPT("put moves 1 5; dev backup create m -t moves; put moves 6 9; dev topic purge moves --offset 0:7\n"
                       "partly 'deleted up to 2 messages before' dev backup create m -t moves\n"
