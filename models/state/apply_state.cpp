@@ -31,22 +31,6 @@ QString labelOfDifference(const Difference& difference) {
     return difference.property.isEmpty() ? label : u"%1, %2"_s.arg(label, difference.property);
 }
 
-Result<void> refuseObstacles(const Drift& drift) {
-    QStringList lines;
-    for (const auto& each : drift.differences) {
-        if (each.action != Difference::Action::Impossible && each.action != Difference::Action::Unknown)
-            continue;
-        const QString sentence = u"%1: %2"_s.arg(labelOfDifference(each), each.note);
-        lines.append(each.line > 0 ? yaml::atLine(each.line, sentence) : sentence);
-    }
-    if (lines.isEmpty())
-        return {};
-    if (const auto more = static_cast<int>(lines.size()) - kObstaclesShown; more > 0)
-        lines = lines.first(kObstaclesShown) << Text::tr("The drift has %n more obstacle(s).", nullptr, more);
-    lines.append(Text::tr("Nothing was applied. Correct the file, or leave these out by kind or prefix."));
-    return fail(ErrorCode::Refused, {}, lines.join(u'\n'));
-}
-
 /// One sentence for each reason why something stays although the file does not list it.
 QStringList keptSentences(const Drift& drift) {
     QMap<QString, QStringList> byNote;
@@ -112,11 +96,45 @@ QList<QStringList> ApplyState::commands() const {
     return {QStringList{u"state"_s, u"apply"_s, file} + optionWords(options)};
 }
 
+QStringList obstaclesOf(const Drift& drift) {
+    QStringList lines;
+    for (const auto& each : drift.differences) {
+        if (each.action != Difference::Action::Impossible && each.action != Difference::Action::Unknown)
+            continue;
+        const QString sentence = u"%1: %2"_s.arg(labelOfDifference(each), each.note);
+        lines.append(each.line > 0 ? yaml::atLine(each.line, sentence) : sentence);
+    }
+    if (const auto more = static_cast<int>(lines.size()) - kObstaclesShown; more > 0)
+        lines = lines.first(kObstaclesShown) << Text::tr("The drift has %n more obstacle(s).", nullptr, more);
+    return lines;
+}
+
+Result<operations::Plan> planDrift(operations::Context& context, const Drift& drift, const QStringList& command) {
+    operations::Plan plan = TRY(changes::makeBulkBatch(drift.changes, stateRunner(), command)->plan(context));
+    plan.lines.clear();
+    for (const auto& each : drift.differences)
+        if (each.action != Difference::Action::Unlisted)
+            plan.lines.append({labelOfDifference(each), each.actual, each.declared, each.note});
+    if (plan.undo && drift.changes.size() > 1 && !plan.undoIsPartial)
+        plan.undoText = plan.losses.isEmpty()
+                            ? Text::tr("Undo takes back all steps, unless something has changed since.")
+                            : Text::tr("Undo takes back all steps, but does not bring back lost data.");
+    if (drift.changes.size() > kDetailedStepsMax) {
+        plan.command.clear();
+        for (auto& assumption : plan.assumptions)
+            assumption.statement.clear();
+    }
+    return plan;
+}
+
 namespace {
 
 Result<operations::Plan> planSteps(const ApplyState& change, operations::Context& context) {
     const Drift drift = TRY(findDrift(context, change.state, change.options));
-    TRY(refuseObstacles(drift));
+    if (QStringList lines = obstaclesOf(drift); !lines.isEmpty()) {
+        lines.append(Text::tr("Nothing was applied. Correct the file, or leave these out by kind or prefix."));
+        return fail(ErrorCode::Refused, {}, lines.join(u'\n'));
+    }
     QStringList notes = drift.notes;
     for (const auto& gap : drift.gaps)
         notes.append(gap.text);
@@ -127,8 +145,7 @@ Result<operations::Plan> planSteps(const ApplyState& change, operations::Context
         return fail(ErrorCode::NothingToDo, {}, reason.endsWith(u'.') ? reason.chopped(1) : reason);
     }
 
-    operations::Plan plan =
-        TRY(changes::makeBulkBatch(drift.changes, stateRunner(), change.commands().first())->plan(context));
+    operations::Plan plan = TRY(planDrift(context, drift, change.commands().first()));
     plan.title = plan.action = Text::tr("Apply state");
     plan.doneText = Text::tr("Applied the state: %1").arg(summaryOfDrift(drift));
     plan.headline =
@@ -137,21 +154,8 @@ Result<operations::Plan> planSteps(const ApplyState& change, operations::Context
             .arg(summaryOfDrift(drift));
     plan.result = {};
     plan.subject.clear(); // The user confirms a loss with the cluster's name.
-    plan.lines.clear();
-    for (const auto& each : drift.differences)
-        if (each.action != Difference::Action::Unlisted)
-            plan.lines.append({labelOfDifference(each), each.actual, each.declared, each.note});
     plan.consequences += kept;
     plan.warnings = notes + plan.warnings;
-    if (plan.undo && drift.changes.size() > 1 && !plan.undoIsPartial)
-        plan.undoText = plan.losses.isEmpty()
-                            ? Text::tr("Undo takes back all steps, unless something has changed since.")
-                            : Text::tr("Undo takes back all steps, but does not bring back lost data.");
-    if (drift.changes.size() > kDetailedStepsMax) {
-        plan.command.clear();
-        for (auto& assumption : plan.assumptions)
-            assumption.statement.clear();
-    }
     return plan;
 }
 

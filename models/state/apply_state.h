@@ -18,4 +18,10 @@ struct ApplyState {
     SAMSA_CHANGE(ApplyState);
 };
 
+/// A line for each difference that is impossible or unknown. Nothing may be applied while there is one.
+QStringList obstaclesOf(const Drift& drift);
+/// Plans the drift's changes as one batch, with a line for each difference. The caller words the title and the
+/// headline. `command` is the samsa command that does the same.
+Result<operations::Plan> planDrift(operations::Context& context, const Drift& drift, const QStringList& command);
+
 } // namespace models::state

@@ -22,12 +22,13 @@ Difference differenceOfAcls(const QList<client::AclRule>& rules, bool isDeclared
                         .arg(operations.join(u", "));
     if (first.host != access::kWildcard)
         grant = Text::tr("%1 from %2").arg(grant, first.host);
-    return {Difference::Action::Create,
-            Kind::Acls,
-            first.principal,
-            access::resourceText(first),
-            isDeclared ? QString() : grant,
-            isDeclared ? grant : QString()};
+    return {.action = Difference::Action::Create,
+            .kind = Kind::Acls,
+            .name = first.principal,
+            .property = access::resourceText(first),
+            .actual = isDeclared ? QString() : grant,
+            .declared = isDeclared ? grant : QString(),
+            .acl = first};
 }
 
 /// The rules of `these` that `those` lacks.

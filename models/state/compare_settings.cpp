@@ -72,7 +72,7 @@ QList<client::ConfigChange> compareOverrides(Comparison& comparison, const clien
                 Text::tr("This cluster does not take the values of these settings, so they are skipped: %1."), name);
             continue;
         }
-        if (fit &&
+        if (fit && !comparison.options.hasPlugins &&
             (name.startsWith(u"remote.") || name.startsWith(u"local.retention.") || name == u"metric.reporters")) {
             comparison
                 .adaptations[Text::tr("These settings need plugins, such as tiered storage, so they are skipped: %1.")]

@@ -6,7 +6,6 @@
 #include "models/topics/alter_config.h"
 #include "models/topics/create_topic.h"
 #include "models/topics/delete_topic.h"
-#include "models/wire/admin_client.h"
 
 namespace models::state {
 namespace {
@@ -18,16 +17,6 @@ bool isStreamsTopic(const QString& name) {
     return name.endsWith(u"-changelog") || name.endsWith(u"-repartition") ||
            name.endsWith(u"-subscription-registration-topic") || name.endsWith(u"-subscription-response-topic") ||
            (name.contains(u"-KTABLE-FK-JOIN-") && name.endsWith(u"-topic"));
-}
-
-/// "6 partitions, 3 replicas"
-QString shapeOfTopic(int partitions, int replicas) {
-    QStringList parts;
-    if (partitions > 0)
-        parts.append(changes::partitionCount(partitions));
-    if (replicas > 0)
-        parts.append(Text::tr("%n replica(s)", nullptr, replicas));
-    return parts.isEmpty() ? Text::tr("the broker's defaults") : parts.join(u", ");
 }
 
 /// Kafka treats dots and underscores in names as the same.
@@ -91,20 +80,10 @@ public:
 private:
     /// The declared topics that are not listed because the login may not describe them.
     Result<QSet<QString>> hiddenTopics() {
-        QList<client::OffsetQuery> queries;
-        if (m_comparison.actual.mayHideTopics)
-            for (const auto& name : m_declared.keys())
-                if (m_comparison.manages(name) && !m_actual.contains(name))
-                    queries.append({{name, 0}, client::OffsetAt::Latest});
-        QSet<QString> hidden;
-        if (queries.isEmpty())
-            return hidden;
-        auto* admin = TRY(m_comparison.context.backend<wire::AdminClient>());
-        const auto answers = TRY(admin->offsetsQuickly(queries));
-        for (const auto& answer : answers)
-            if (answer.error && answer.error->code == ErrorCode::NotAuthorized)
-                hidden.insert(answer.partition.topic);
-        return hidden;
+        QStringList unlisted = m_declared.keys();
+        unlisted.removeIf(
+            [this](const QString& name) { return !m_comparison.manages(name) || m_actual.contains(name); });
+        return hiddenAmong(m_comparison.context, m_comparison.actual, unlisted);
     }
 
     [[nodiscard]] Difference countDifference(const QString& name, const QString& property, int actual,
@@ -191,6 +170,15 @@ private:
 };
 
 } // namespace
+
+QString shapeOfTopic(int partitions, int replicas) {
+    QStringList parts;
+    if (partitions > 0)
+        parts.append(changes::partitionCount(partitions));
+    if (replicas > 0)
+        parts.append(Text::tr("%n replica(s)", nullptr, replicas));
+    return parts.isEmpty() ? Text::tr("the broker's defaults") : parts.join(u", ");
+}
 
 Result<void> compareTopics(Comparison& comparison) {
     return TopicComparer(comparison).compare();

@@ -55,6 +55,13 @@ struct Comparison {
     bool isUnreadable(Kind kind, const QString& name, int line = 0);
 };
 
+/// The drift of one kind, which `declared` must have, from a reading that has been made already.
+Result<Drift> driftOfKind(operations::Context& context, Kind kind, const ClusterState& declared, const Reading& actual,
+                          const ApplyOptions& options = {});
+
+/// "6 partitions, 3 replicas"
+QString shapeOfTopic(int partitions, int replicas);
+
 /// Returns the changes that turn `actual` into `declared`. For a topic that will be created, `actual` is null, and no
 /// differences are recorded but the impossible ones. `replicas` limits min.insync.replicas with `fit`.
 QList<client::ConfigChange> compareOverrides(Comparison& comparison, const client::ConfigResource& resource,

@@ -38,6 +38,17 @@ Result<void> compareKind(Comparison& comparison, Kind kind) {
     return {};
 }
 
+Drift driftFoundBy(Comparison& comparison) {
+    Drift drift = comparison.drift;
+    for (const auto& changes : std::as_const(comparison.stages))
+        drift.changes.append(changes);
+    for (auto [sentence, names] : comparison.adaptations.asKeyValueRange()) {
+        names.removeDuplicates();
+        drift.notes.append(sentence.arg(listOfNames(names)));
+    }
+    return drift;
+}
+
 /// A development cluster would connect to production's databases.
 void skipConnectors(const ClusterState& declared, const Scope& scope, QStringList& notes) {
     QStringList names;
@@ -108,6 +119,14 @@ int Drift::count(Difference::Action action) const {
     return static_cast<int>(std::ranges::count(differences, action, &Difference::action));
 }
 
+Result<Drift> driftOfKind(operations::Context& context, Kind kind, const ClusterState& declared, const Reading& actual,
+                          const ApplyOptions& options) {
+    Comparison comparison{context, declared, options, actual};
+    if (!comparison.isUnreadable(kind, {}))
+        TRY(compareKind(comparison, kind));
+    return driftFoundBy(comparison);
+}
+
 Result<Drift> findDrift(operations::Context& context, const ClusterState& declared, const ApplyOptions& options) {
     Scope scope{{}, options.scope.prefixes.isEmpty() ? declared.prefixes : options.scope.prefixes};
     QStringList notes;
@@ -134,13 +153,7 @@ Result<Drift> findDrift(operations::Context& context, const ClusterState& declar
         notes.append(Text::tr("Nothing was compared, because no name starts with %1. Check the prefix.")
                          .arg(options.scope.prefixes.join(u", ")));
 
-    Drift drift = comparison.drift;
-    for (const auto& changes : std::as_const(comparison.stages))
-        drift.changes.append(changes);
-    for (auto [sentence, names] : comparison.adaptations.asKeyValueRange()) {
-        names.removeDuplicates();
-        drift.notes.append(sentence.arg(listOfNames(names)));
-    }
+    Drift drift = driftFoundBy(comparison);
     drift.notes.append(notes);
     for (const auto& gap : declared.gaps)
         if (options.scope.includes(gap.kind))

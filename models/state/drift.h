@@ -13,6 +13,7 @@ struct ApplyOptions {
     /// Adapts the state to a development cluster: replicas and min.insync.replicas are capped to its brokers, and
     /// what it cannot have is skipped, such as vendor settings and connectors. The notes say each adaptation.
     bool fit = false;
+    bool hasPlugins = false; ///< Keeps `fit` from skipping the settings that need plugins, such as tiered storage.
 };
 
 struct Difference {
@@ -26,12 +27,13 @@ struct Difference {
     };
     Action action = Action::Update;
     Kind kind = Kind::Topics;
-    QString name = {};     ///< "orders"
-    QString property = {}; ///< "retention.ms"; empty for the whole resource.
-    QString actual = {};   ///< In the cluster. Never a secret.
-    QString declared = {}; ///< In the state. Never a secret.
-    QString note = {};     ///< A translated sentence, or empty.
-    int line = 0;          ///< In the file, if it is known.
+    QString name = {};                       ///< "orders"
+    QString property = {};                   ///< "retention.ms"; empty for the whole resource.
+    QString actual = {};                     ///< In the cluster. Never a secret.
+    QString declared = {};                   ///< In the state. Never a secret.
+    QString note = {};                       ///< A translated sentence, or empty.
+    int line = 0;                            ///< In the file, if it is known.
+    std::optional<client::AclRule> acl = {}; ///< One of the ACLs that it is about. They differ only in their operation.
 };
 /// "create", "unlisted": stable and untranslated.
 QString idOf(Difference::Action action);

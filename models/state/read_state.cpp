@@ -166,6 +166,13 @@ private:
         return all;
     }
 
+    void noteDefaults(const QList<client::ConfigEntry>& entries) {
+        for (const auto& entry : entries)
+            if (entry.source != client::ConfigSource::Topic && entry.value &&
+                !m_read.topicDefaults.contains(entry.name))
+                m_read.topicDefaults.insert(entry.name, *entry.value);
+    }
+
     [[nodiscard]] bool isDeclaredTopic(const QString& name) const {
         return m_declared != nullptr && m_declared->topics && m_declared->topics->contains(name);
     }
@@ -215,6 +222,8 @@ private:
             if (entries && m_read.topicSettings.isEmpty())
                 for (const auto& entry : *entries)
                     m_read.topicSettings.insert(entry.name);
+            if (entries)
+                noteDefaults(*entries);
             if (!all.contains(name))
                 continue;
             if (entries)
@@ -265,12 +274,15 @@ private:
         return {};
     }
 
-    static Result<Subject> readSubject(registry::SubjectClient& client, const QString& name) {
+    Result<Subject> readSubject(registry::SubjectClient& client, const QString& name) {
         Subject subject;
         subject.numbers = TRY(client.versions(name, false));
         std::ranges::sort(subject.numbers);
-        for (const int number : std::as_const(subject.numbers))
-            subject.versions.append(TRY(client.version(name, number, false)).schema);
+        for (const int number : std::as_const(subject.numbers)) {
+            const auto version = TRY(client.version(name, number, false));
+            subject.versions.append(version.schema);
+            m_read.newestIds.insert(name, version.id);
+        }
         subject.compatibility = TRY(client.level(name));
         return subject;
     }
@@ -309,6 +321,7 @@ private:
                 schemas.subjects->insert(name, *subject);
         }
         addGap(Kind::Schemas, failed, Text::tr("These subjects could not be read: %1 (%2)."));
+        m_read.mayHideSubjects = names.mayBeIncomplete;
         if (names.mayBeIncomplete)
             m_read.state.gaps.append({Kind::Schemas, Text::tr("The registry does not list all of its subjects.")});
         m_read.state.schemas = schemas;
@@ -363,7 +376,23 @@ private:
     Reading m_read;
 };
 
-/// Replaces the registry's version numbers in references with positions, as Subject::versions describes.
+} // namespace
+
+Result<QSet<QString>> hiddenAmong(operations::Context& context, const Reading& reading, const QStringList& topics) {
+    QSet<QString> hidden;
+    if (!reading.mayHideTopics || topics.isEmpty())
+        return hidden;
+    QList<client::OffsetQuery> queries;
+    for (const auto& name : topics)
+        queries.append({{name, 0}, client::OffsetAt::Latest});
+    auto* admin = TRY(context.backend<wire::AdminClient>());
+    const auto answers = TRY(admin->offsetsQuickly(queries));
+    for (const auto& answer : answers)
+        if (answer.error && answer.error->code == ErrorCode::NotAuthorized)
+            hidden.insert(answer.partition.topic);
+    return hidden;
+}
+
 void countReferencedVersions(QMap<QString, Subject>& subjects) {
     QHash<QString, QList<int>> numbers;
     for (const auto& [name, subject] : subjects.asKeyValueRange())
@@ -374,8 +403,6 @@ void countReferencedVersions(QMap<QString, Subject>& subjects) {
                 if (const auto place = numbers.value(reference.subject).indexOf(reference.version); place >= 0)
                     reference.version = static_cast<int>(place) + 1;
 }
-
-} // namespace
 
 Result<Reading> readCluster(operations::Context& context, const Scope& scope, const ClusterState* declared) {
     return ClusterReader(context, scope, declared).read();

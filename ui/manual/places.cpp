@@ -56,6 +56,7 @@ QMap<QString, Target> makeSubjects() {
         {u"metrics"_s, u"alerts.md#chart-traffic-and-latency-from-prometheus"_s},
         {u"limits"_s, u"services.md"_s},
         {u"state"_s, u"state.md"_s},
+        {u"compare"_s, u"state.md#compare-two-clusters"_s},
         {u"backups"_s, u"backups.md"_s},
         {u"audit"_s, u"operate.md#see-who-changed-what"_s},
         {u"experiments"_s, u"lab.md"_s},

@@ -14,7 +14,6 @@ struct ClusterChoices {
 
 void openFailOverForm(const models::mirrors::MirrorFlow& mirror, const QStringList& groups, const QString& group,
                       const ClusterChoices& sources, changes::ChangeFlow* flow, QWidget* parent);
-void openCompareDialog(const ClusterChoices& others, models::changes::ChangeService* cluster, QWidget* parent);
 void openGenerateDialog(const ClusterChoices& sources, models::changes::ChangeService* cluster,
                         shell::PageContext& context, QWidget* parent);
 

@@ -111,11 +111,17 @@ void MirrorsPage::addActions() {
                                initial.add(u"standby"_s, m_checked.second);
                                changes::openOperationForm(u"mirror fail-back"_s, initial, flow(), this);
                            });
+    const auto compare = [this] {
+        shell::Location place{location().cluster, u"compare"_s, {}, {}};
+        if (!m_checked.second.isEmpty())
+            place.view.insert(u"source"_s, m_checked.second);
+        context().go(place);
+    };
     m_compare = context().actions().add({.id = u"mirrors.compare"_s,
                                          .text = tr("Compare clusters"),
                                          .context = u"mirrors"_s,
                                          .explanation = tr("Find differences in topics, settings, ACLs and schemas"),
-                                         .run = [this] { openCompareDialog(clusterChoices(), changeService(), this); }},
+                                         .run = compare},
                                         this);
     m_generate = context().actions().add(
         {.id = u"mirrors.generate"_s,

@@ -12,7 +12,6 @@ QList<shell::PageSpec> pageSpecs(models::workbench::Services& services) {
              .make = shell::clusterPage<MirrorsPage>(services),
              .commands = {{u"mirrors.fail-over"_s, MirrorsPage::tr("Fail over a group")},
                           {u"mirrors.fail-back"_s, MirrorsPage::tr("Fail back a group")},
-                          {u"mirrors.compare"_s, MirrorsPage::tr("Compare clusters")},
                           {u"mirrors.generate"_s, MirrorsPage::tr("Set up a mirror")}},
              .icon = u"mirror"_s,
              .subTab = {u"connectors"_s, MirrorsPage::tr("Mirrors"), 5},

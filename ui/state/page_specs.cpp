@@ -1,5 +1,6 @@
 #include "ui/state/page_specs.h"
 
+#include "ui/state/compare_page.h"
 #include "ui/state/state_page.h"
 
 namespace ui::state {
@@ -23,7 +24,13 @@ QList<shell::PageSpec> pageSpecs(models::workbench::Services& services, const Lo
                           {u"state.local"_s, StatePage::tr("Start a local cluster like this one\u2026")}},
              .icon = u"export"_s,
              .subTab = {u"brokers"_s, StatePage::tr("State as code"), 4},
-             .keywords = u"gitops yaml drift"_s}};
+             .keywords = u"gitops yaml drift"_s},
+            {.kind = u"compare"_s,
+             .title = {},
+             .make = shell::clusterPage<ComparePage>(services),
+             .icon = u"switch"_s,
+             .subTab = {u"brokers"_s, ComparePage::tr("Compare clusters"), 6},
+             .keywords = u"promote diff differences staging environments"_s}};
 }
 
 } // namespace ui::state

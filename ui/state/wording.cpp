@@ -229,4 +229,28 @@ QString Wording::sentenceOf(const Difference& difference) {
                               : tr("%1: only in the file (%2)").arg(part, declared);
 }
 
+models::Summary Wording::beforeClusterComparison(const QString& target, const QString& source) {
+    return {source.isEmpty() ? tr("How does %1 differ from another cluster?").arg(target)
+                             : tr("How does %1 differ from %2?").arg(target, source),
+            {tr("Compare topics, settings, ACLs and schemas, and promote them to %1 one by one.").arg(target)}};
+}
+
+models::Summary Wording::ofClusterComparison(const QString& target,
+                                             const models::state::ClusterComparison& comparison) {
+    const QString& source = comparison.sourceName;
+    const auto count =
+        static_cast<int>(std::ranges::count(comparison.items, false, &models::state::ComparedItem::isUnknown));
+    const bool isComplete = comparison.certainty.isEmpty();
+    models::Summary summary{{}, comparison.notes, isComplete ? models::CellState::Normal : models::CellState::Warning};
+    if (count == 0)
+        summary.headline = isComplete ? tr("%1 matches %2") : tr("No difference was found between %1 and %2");
+    else
+        summary.headline = isComplete ? tr("%1 differs from %2 in %Ln place(s)", nullptr, count)
+                                      : tr("%1 differs from %2 in at least %Ln place(s)", nullptr, count);
+    summary.headline = summary.headline.arg(target, source);
+    if (count > 0)
+        summary.sentences.prepend(tr("Promoting a row gives %1 what %2 has.").arg(target, source));
+    return summary;
+}
+
 } // namespace ui::state

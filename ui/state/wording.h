@@ -1,7 +1,8 @@
 #pragma once
-// How the page "State as code" words an export and a comparison. Pure.
+// How the pages word an export, and a comparison with a file or another cluster. Pure.
 
 #include "models/base/summary.h"
+#include "models/state/cluster_comparison.h"
 #include "models/state/drift.h"
 
 #include <QCoreApplication>
@@ -27,6 +28,11 @@ public:
                             const models::state::Scope& scope);
     /// "Topic orders: retention.ms is 1 day in the cluster, and 7 days in the file"
     static QString sentenceOf(const models::state::Difference& difference);
+
+    /// `source` is empty while none is chosen.
+    static models::Summary beforeClusterComparison(const QString& target, const QString& source);
+    static models::Summary ofClusterComparison(const QString& target,
+                                               const models::state::ClusterComparison& comparison);
 };
 
 } // namespace ui::state

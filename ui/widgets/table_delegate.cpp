@@ -13,7 +13,9 @@
 #include <QHelpEvent>
 #include <QPainter>
 #include <QPainterPath>
+#include <QTextLayout>
 #include <QToolTip>
+#include <QtMath>
 #include <algorithm>
 #include <cmath>
 
@@ -36,6 +38,25 @@ QString lineOfCell(const QString& text) {
         if (c < u' ')
             c = u' ';
     return line;
+}
+
+/// Breaks the text between words, and inside a word that is wider than the cell. Returns its height.
+int layOutWrapped(QTextLayout& layout, QString text, const QFont& font, int width, Qt::LayoutDirection direction) {
+    QTextOption wrapping(Qt::AlignLeading);
+    wrapping.setWrapMode(QTextOption::WrapAtWordBoundaryOrAnywhere);
+    wrapping.setTextDirection(direction);
+    layout.setText(text.replace(u'\n', QChar::LineSeparator));
+    layout.setFont(font);
+    layout.setTextOption(wrapping);
+    int height = 0;
+    layout.beginLayout();
+    for (QTextLine line = layout.createLine(); line.isValid(); line = layout.createLine()) {
+        line.setLineWidth(std::max(1, width));
+        line.setPosition(QPointF(0, height));
+        height += qCeil(line.height());
+    }
+    layout.endLayout();
+    return height;
 }
 
 } // namespace
@@ -89,8 +110,9 @@ void TableDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option,
     const QFont font = t.font(face);
     painter->setPen(t.colour(look.ink.value_or(theme::Ink::Primary)));
     if (look.wraps) {
-        painter->setFont(font);
-        painter->drawText(box, Qt::AlignLeading | Qt::AlignVCenter | Qt::TextWordWrap, text);
+        QTextLayout layout;
+        const int height = layOutWrapped(layout, text, font, box.width(), option.direction);
+        layout.draw(painter, QPointF(box.left(), box.top() + std::max(0, box.height() - height) / 2.0));
         painter->restore();
         return;
     }
@@ -138,7 +160,10 @@ std::optional<int> TableDelegate::neededWidth(const QModelIndex& sourceIndex) co
     if (is(models::SnapshotTableModelBase::PictureRole) || !look.spark.isEmpty() || !look.stack.isEmpty())
         return std::nullopt;
     const theme::Face face = faceOfCell(look, sourceIndex.column(), is(models::SnapshotTableModelBase::NumericRole));
-    const int text = theme::textWidth(theme::of(m_view).font(face), lineOfCell(sourceIndex.data().toString()));
+    const QString whole = sourceIndex.data().toString();
+    int text = 0;
+    for (const auto& line : look.wraps ? whole.split(u'\n') : QStringList{whole})
+        text = std::max(text, theme::textWidth(theme::of(m_view).font(face), lineOfCell(line)));
     const int mark = look.dot ? kDotWidth : 0;
     return text + (look.pill ? kPillPadding : mark) + 2 * kCellPad + 2;
 }
@@ -150,9 +175,10 @@ QSize TableDelegate::sizeHint(const QStyleOptionViewItem&, const QModelIndex& in
     int height = t.rowHeight();
     if (const auto look = m_view->m_cellStyle ? m_view->m_cellStyle(m_view->sourceIndex(index)) : CellStyle{};
         look.wraps && !text.isEmpty()) {
-        const QFontMetrics own(t.font(look.face.value_or(theme::Face::Text)));
-        const QRect room(0, 0, m_view->columnWidth(index.column()) - 2 * kCellPad, 0);
-        height += own.boundingRect(room, Qt::TextWordWrap, text).height() - own.height();
+        QTextLayout layout;
+        const int all = layOutWrapped(layout, text, t.font(look.face.value_or(theme::Face::Text)),
+                                      m_view->columnWidth(index.column()) - 2 * kCellPad, m_view->layoutDirection());
+        height += all - qCeil(layout.lineAt(0).height());
     }
     return {std::min(420, metrics.horizontalAdvance(text) + 2 * kCellPad + 16), height};
 }

@@ -232,8 +232,10 @@ class EveryOperationTest : public QObject {
             return tests::prepareProviderAccount(operation.id);
         if (operation.noun() == u"kubernetes")
             tests::prepareKubernetes();
-        if (operation.noun() == u"mirror")
+        if (operation.noun() == u"mirror" || operation.id == u"state promote")
             tests::prepareMirrors(devConfig(), operation.verb().endsWith(u"back"));
+        if (operation.id == u"state promote")
+            tests::samsa(u"topic create refunds -c east --yes"_s.split(u' '));
         if (operation.noun() == u"backup" && operation.verb() != u"create")
             for (int point = 0; point < 2; ++point)
                 must(u"backup create nightly -t orders"_s);

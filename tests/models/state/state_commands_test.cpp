@@ -36,6 +36,17 @@ class StateCommandsTest : public QObject {
         return outcome.code == (rows.isEmpty() ? 0 : 3) ? rows.join(u"; ")
                                                         : QString::fromUtf8(outcome.err + "wrong exit code");
     }
+    /// "orders topic", "orders retention.ms": how prod differs from dev, for the names that contain `part`.
+    static QStringList differences(const QString& section, const QString& part) {
+        QStringList rows;
+        for (const QJsonValue row : samsa(u"mirror compare dev -c prod --json"_s).json().value(section).toArray())
+            if (const QString text = row[u"name"].toString() + u' ' + row[u"what"].toString(); text.contains(part))
+                rows.append(text);
+        return rows;
+    }
+    static tests::Outcome promote(const QString& words) {
+        return samsa(u"state promote %1 --source dev -c prod --yes --json"_s.arg(words));
+    }
     static tests::Outcome undo(const tests::Outcome& applied) {
         return samsa(u"undo %1 -c dev --yes"_s.arg(applied.json().value(u"auditId").toInt()));
     }
@@ -216,6 +227,81 @@ private slots:
             VERIFY_EXIT(apply(text, u"--prune"_s), 0);
             QTRY_COMPARE_WITH_TIMEOUT(drift(text), QString(), kPatienceMs);
         }
+    }
+
+    void aTopicIsPromotedAloneToASmallerCluster() {
+        VERIFY_EXIT(samsa(up(u"prod --brokers 1 --secure --registry"_s)), 0);
+        VERIFY_EXIT(
+            apply("topics:\n"
+                  "  pay: {partitions: 3, replicas: 2, config: {retention.ms: 9d, min.insync.replicas: 2}}\n"
+                  "  pay-later: {}\n"
+                  "acls:\n"
+                  "  - {principal: 'User:till', resource: topic, name: pay, operations: [Write]}\n"
+                  "  - {principal: 'User:wide', resource: topic, name: pay, pattern: prefixed, operations: [Read]}\n"
+                  "schemas:\n  subjects:\n"
+                  "    pay-later-value: {versions: [{schema: '\"string\"'}]}\n"
+                  "    pay-value:\n      versions:\n"
+                  "        - schema: '{\"type\": \"array\", \"items\": \"Coin\"}'\n"
+                  "          references: [{name: Coin, subject: coin, version: 1}]\n"
+                  "    coin:\n      versions:\n"
+                  "        - schema: '{\"type\": \"fixed\", \"name\": \"Coin\", \"size\": 1}'\n"
+                  "        - schema: '{\"type\": \"fixed\", \"name\": \"Coin\", \"size\": 2}'\n"),
+            0);
+        const QByteArray before = samsa(u"state export -c prod"_s).out;
+        const auto promoted = promote(u"pay --with-schemas --with-acls"_s);
+        VERIFY_EXIT(promoted, 0);
+        QVERIFY2(promoted.out.contains("Replicas are lowered"), promoted.out.constData());
+        const QByteArray expected =
+            "topics: {pay: {partitions: 3, replicas: 1, config: {retention.ms: 9d, min.insync.replicas: 1}}}\n";
+        QTRY_COMPARE_WITH_TIMEOUT(drift(expected, u"-c prod"_s), QString(), kPatienceMs);
+        QCOMPARE(differences(u"acls"_s, u"pay"_s).size(), 1);
+        QVERIFY(differences(u"acls"_s, u"pay"_s).first().startsWith(u"User:wide"));
+        QVERIFY(differences(u"schemas"_s, u"pay"_s).contains(u"pay-later-value subject"));
+        QVERIFY(!differences(u"schemas"_s, u"pay"_s).contains(u"pay-value subject"));
+        QCOMPARE(differences(u"schemas"_s, u"coin"_s), QStringList{u"coin newest schema"_s});
+        QVERIFY(promote(u"pay --with-schemas --with-acls"_s).json().contains(u"nothingToDo"));
+        VERIFY_EXIT(samsa(u"undo %1 -c prod --yes"_s.arg(promoted.json().value(u"auditId").toInt())), 0);
+        QTRY_COMPARE_WITH_TIMEOUT(samsa(u"state export -c prod"_s).out, before, kPatienceMs);
+    }
+
+    void aPromotionRemovesSettingsOnlyOnRequest() {
+        const QByteArray own = "topics: {pay-later: {config: {retention.ms: 1d}}, pay-later-too: {}}\n";
+        VERIFY_EXIT(samsa(u"state apply - -c prod --yes"_s, own), 0);
+        QVERIFY(promote(u"pay-later"_s).json().contains(u"nothingToDo"));
+        QCOMPARE(differences(u"settings"_s, u"pay"_s), QStringList{u"pay-later retention.ms"_s});
+        VERIFY_EXIT(promote(u"pay-later --prune"_s), 0);
+        QTRY_COMPARE_WITH_TIMEOUT(differences(u"settings"_s, u"pay"_s), QStringList(), kPatienceMs);
+        QCOMPARE(differences(u"topics"_s, u"too"_s), QStringList{u"pay-later-too topic"_s});
+        VERIFY_EXIT(promote(u"wide --kind acls --resource pay"_s), 0);
+        QTRY_COMPARE_WITH_TIMEOUT(differences(u"acls"_s, u"pay"_s), QStringList{u"User:till Topic pay"_s}, kPatienceMs);
+        QVERIFY(promote(u"nowhere"_s).err.contains("dev has no such topic"));
+    }
+
+    void differentSchemasOfOneVersionLookDifferent() {
+        for (const auto& [cluster, type] : {std::pair(u"dev"_s, u"int"_s), std::pair(u"prod"_s, u"string"_s)})
+            VERIFY_EXIT(samsa(u"schema add twin --text \"%1\" --yes -c %2"_s.arg(type, cluster)), 0);
+        QString sides;
+        for (const QJsonValue row : samsa(u"mirror compare dev -c prod --json"_s).json().value(u"schemas").toArray())
+            if (row[u"name"] == u"twin"_s)
+                sides = row[u"other"].toString() + u'|' + row[u"here"].toString();
+        QCOMPARE(sides, u"Avro, version 1; \"int\"|Avro, version 1; \"string\""_s);
+        VERIFY_EXIT(promote(u"twin --kind schemas"_s), 3);
+    }
+
+    void whatEitherSideMayNotReadIsNotMissing() {
+        VERIFY_EXIT(
+            samsa(u"connection add blind --yes --file %1/clusters/dev/security/alice.properties --servers %2"_s.arg(
+                m_home.path(), m_dev.value(u"bootstrapServers").toString())),
+            0);
+        for (const auto& words : {u"blind -c prod"_s, u"prod -c blind"_s}) {
+            const auto compared = samsa(u"mirror compare --json "_s + words);
+            VERIFY_EXIT(compared, 3);
+            QVERIFY2(!compared.out.contains("pay-later-too"), compared.out.constData());
+            const QJsonValue certainty = compared.json().value(u"certainty");
+            QCOMPARE(certainty[u"topics"][u"certainty"].toString(), u"at-least"_s);
+            QCOMPARE(certainty[u"acls"][u"certainty"].toString(), u"unknown"_s);
+        }
+        QVERIFY(samsa(u"state promote pay --source blind -c prod --yes"_s).err.contains("not allowed to describe"));
     }
 
     void aSuitesClusterHasItsTopicsFromTheStart() {

@@ -72,11 +72,9 @@ private slots:
         QCOMPARE(m_rig->applied.first().lines.first().after, u"405"_s);
     }
 
-    void clustersAreCompared() {
+    void comparingLeadsToItsPage() {
         QVERIFY(m_rig->trigger("compare"));
-        m_rig->submit();
-        EVENTUALLY(m_rig->named<ui::widgets::TableView>("Differences")->model()->index(0, 1).data() == u"refunds"_s);
-        m_rig->dialog()->dismiss();
+        QCOMPARE(m_rig->went.kind, u"compare"_s);
     }
 
     void aConfigurationIsGeneratedAndCopied() {

@@ -164,6 +164,38 @@ private slots:
         window.plan()->dismiss();
     }
 
+    void rowsOfTwoClustersAreFilteredAndPromotedBothWays() {
+        auto& window = *m_window;
+        const QString rows = u"Differences"_s;
+        const QString longName = u"test-"_s + QString(200, u'x');
+        QCOMPARE(samsa(u"cluster up next --brokers 1 --port %1"_s.arg(tests::ClusterHome::freePorts())).code, 0);
+        for (const auto& name : {u"test-a"_s, longName, u"latest-a"_s})
+            QCOMPARE(samsa(u"topic create %1 --partitions 2 --set retention.ms=9d -c next --yes"_s.arg(name)).code, 0);
+        EVENTUALLY(window.services->session(u"local:next"_s));
+        window.main().go({u"local:dev"_s, u"compare"_s, {}, {{u"source"_s, u"next"_s}, {u"filter"_s, u"test-*"_s}}});
+        EVENTUALLY(window.rows(rows) == 2);
+        QCOMPARE(window.cell(0, 1, rows), u"test-a"_s);
+        QVERIFY(window.cell(0, 2, rows).endsWith(u"retention.ms: 9 days"));
+        QCOMPARE(window.cell(0, 3, rows), u"missing"_s);
+        EVENTUALLY(window.table(rows)->rowHeight(1) > window.table(rows)->rowHeight(0)); // The long name wraps.
+        const auto promoteFirstRow = [&] {
+            auto* table = window.table(rows);
+            QTest::mouseClick(table->viewport(), Qt::LeftButton, {},
+                              table->visualRect(table->model()->index(0, 4)).center());
+            STEP(window.click(u"Show the plan"_s));
+            STEP(window.approve());
+        };
+        STEP(promoteFirstRow());
+        EVENTUALLY(window.rows(rows) == 1 && window.cell(0, 1, rows) == longName);
+        QCOMPARE(samsa(u"topic describe test-a -c dev"_s).code, 0);
+
+        window.main().go({u"local:dev"_s, u"compare"_s, {}, {{u"source"_s, u"next"_s}, {u"filter"_s, u"old_*"_s}}});
+        EVENTUALLY(window.rows(rows) == 1 && window.cell(0, 1, rows) == u"Old_Logs");
+        STEP(promoteFirstRow());
+        QCOMPARE(window.main().place().cluster, u"local:next"_s);
+        QCOMPARE(samsa(u"topic describe Old_Logs -c next"_s).code, 0);
+    }
+
     void whatCouldNotBeReadIsNeitherEmptyNorAMatch() {
         using models::state::Kind;
         using ui::state::Wording;
