@@ -218,7 +218,7 @@ Syntax syntaxOf(const models::operations::Operation& operation) {
         output.isBuiltIn = true;
         output.parameter.name = u"out"_s;
     }
-    if (operation.id == u"group diagnose") {
+    if (operation.id == u"group diagnose" || operation.id == u"finding list") {
         auto& report = syntax.add("--report FILE", "Also save a report, as one self-contained HTML file.");
         report.isBuiltIn = true;
         report.parameter.name = u"out"_s;

@@ -13,6 +13,8 @@ samsa_qt_library(models_review
     check_waste.cpp
 
     facts.cpp finding.cpp open_clients.cpp read_facts.cpp review.cpp review_cluster.cpp review_log.cpp
-  LINKS models_base models_client models_operations models_store
+
+    review_report.cpp reviewer.cpp
+  LINKS models_base models_client models_operations models_report models_store
   PRIVATE_LINKS models_access models_changes models_compaction models_diagnosis models_groups models_maintenance
-    models_past models_series models_topics models_wire)
+    models_past models_series models_session models_topics models_wire)

@@ -5,6 +5,7 @@
 #include "models/review/text.h"
 #include "models/store/database.h"
 
+#include <QDateTime>
 #include <QJsonArray>
 
 namespace models::review {
@@ -118,10 +119,19 @@ Result<operations::Change> findingToReopen(const operations::Arguments& argument
         const auto last = TRY(lastReview(*database, context.cluster().key));
         id = TRY(last.named(id)).id();
     }
-    return operations::Change(AlterAcceptance{id, std::nullopt});
+    return changeToReopen(id);
 }
 
 } // namespace
+
+operations::Change changeToAccept(const Finding& finding, const QString& reason) {
+    return AlterAcceptance{finding.id(), Acceptance{finding.severity, finding.subjects, reason.trimmed(),
+                                                    QDateTime::currentMSecsSinceEpoch()}};
+}
+
+operations::Change changeToReopen(const QString& id) {
+    return AlterAcceptance{id, std::nullopt};
+}
 
 void declareAcceptFinding(operations::Registry& registry) {
     registry.addChange<AlterAcceptance>();

@@ -1,6 +1,7 @@
 // `finding list`, whose short name is `samsa review`, and `finding describe`. The detail of the list is the Review.
 #include "models/review/finding_commands.h"
 #include "models/review/review_cluster.h"
+#include "models/review/review_report.h"
 #include "models/review/text.h"
 
 #include <QJsonArray>
@@ -71,7 +72,10 @@ Result<operations::Answer> listFindings(const operations::Arguments&, operations
                           result.gaps.isEmpty() ? Certainty() : Certainty::atLeast(result.gaps.first().reason)},
                      {.id = u"notChecked"_s, .title = Text::tr("Not checked"), .table = gapTable(result.gaps)}},
         .ok = result.openCount(Severity::Severe) == 0,
-        .detail = result};
+        .detail = result,
+        .saved = [result](const operations::Context& used) -> Result<QString> {
+            return reportOf(result, used.cluster());
+        }};
 }
 
 Result<operations::Answer> describeFinding(const operations::Arguments& arguments, operations::Context& context) {

@@ -54,7 +54,7 @@ Result<QList<Finding>> readStoredFindings(store::Connection& connection, const Q
     return all;
 }
 
-Result<Review> withAcceptances(store::Connection& connection, const QString& cluster, Review review) {
+Result<Review> withStoredAcceptances(store::Connection& connection, const QString& cluster, Review review) {
     const auto all = TRY(readAcceptances(connection, cluster));
     for (auto& finding : review.findings) {
         const auto found = all.constFind(finding.id());
@@ -68,7 +68,7 @@ Result<Review> withAcceptances(store::Connection& connection, const QString& clu
 Result<Review> readLastReview(store::Connection& connection, const QString& cluster) {
     Review review;
     review.findings = TRY(readStoredFindings(connection, cluster, true));
-    return withAcceptances(connection, cluster, review);
+    return withStoredAcceptances(connection, cluster, review);
 }
 
 /// Whether the review could have missed a finding of this kind.
@@ -110,13 +110,6 @@ Result<void> writeReview(store::Connection& connection, const QString& cluster, 
     return writeFindings(connection, cluster, review);
 }
 
-Result<Review> refreshed(store::Database& database, const QString& cluster, Review review) {
-    const auto read = [&](store::Connection& connection) {
-        return withAcceptances(connection, cluster, std::move(review));
-    };
-    return database.run<Review>(read).result();
-}
-
 } // namespace
 
 bool Acceptance::covers(Severity found, const QStringList& foundSubjects) const {
@@ -128,7 +121,16 @@ bool Acceptance::covers(Severity found, const QStringList& foundSubjects) const 
 Result<Review> record(store::Database& database, const QString& cluster, Review review) {
     const auto write = [&](store::Connection& connection) { return writeReview(connection, cluster, review); };
     TRY(database.run<void>([&](store::Connection& connection) { return connection.transaction(write); }).result());
-    return refreshed(database, cluster, std::move(review));
+    return withAcceptances(database, cluster, std::move(review));
+}
+
+Summary summaryOf(const Review& review) {
+    return {.takenMs = review.takenMs,
+            .severe = review.openCount(Severity::Severe),
+            .moderate = review.openCount(Severity::Moderate),
+            .minor = review.openCount(Severity::Minor),
+            .accepted = static_cast<int>(std::ranges::count_if(review.findings, &Finding::isAccepted)),
+            .isComplete = review.gaps.isEmpty()};
 }
 
 Result<QHash<QString, Summary>> summaries(store::Database& database) {
@@ -136,14 +138,10 @@ Result<QHash<QString, Summary>> summaries(store::Database& database) {
         const auto rows = TRY(connection.query("SELECT cluster_key, taken_ms, is_complete FROM review"));
         QHash<QString, Summary> all;
         for (const auto& row : rows) {
-            const auto last = TRY(readLastReview(connection, row[0].toString()));
-            all.insert(row[0].toString(),
-                       {.takenMs = row[1].toLongLong(),
-                        .severe = last.openCount(Severity::Severe),
-                        .moderate = last.openCount(Severity::Moderate),
-                        .minor = last.openCount(Severity::Minor),
-                        .accepted = static_cast<int>(std::ranges::count_if(last.findings, &Finding::isAccepted)),
-                        .isComplete = row[2].toBool()});
+            Summary summary = summaryOf(TRY(readLastReview(connection, row[0].toString())));
+            summary.takenMs = row[1].toLongLong();
+            summary.isComplete = row[2].toBool();
+            all.insert(row[0].toString(), summary);
         }
         return all;
     };
@@ -180,16 +178,11 @@ Result<Acceptance> acceptanceOf(const Review& review, const QString& id, const Q
     return Acceptance{finding.severity, finding.subjects, reason.trimmed(), QDateTime::currentMSecsSinceEpoch()};
 }
 
-Result<Review> accept(store::Database& database, const QString& cluster, Review review, const QString& id,
-                      const QString& reason) {
-    const auto acceptance = TRY(acceptanceOf(review, id, reason));
-    TRY(storeAcceptance(database, cluster, id, acceptance));
-    return refreshed(database, cluster, std::move(review));
-}
-
-Result<Review> reopen(store::Database& database, const QString& cluster, Review review, const QString& id) {
-    TRY(storeAcceptance(database, cluster, id, std::nullopt));
-    return refreshed(database, cluster, std::move(review));
+Result<Review> withAcceptances(store::Database& database, const QString& cluster, Review review) {
+    const auto read = [&](store::Connection& connection) {
+        return withStoredAcceptances(connection, cluster, std::move(review));
+    };
+    return database.run<Review>(read).result();
 }
 
 } // namespace models::review

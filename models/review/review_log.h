@@ -21,6 +21,7 @@ struct Summary {
     [[nodiscard]] int open() const { return severe + moderate + minor; }
     bool operator==(const Summary&) const = default;
 };
+Summary summaryOf(const Review& review);
 
 /// Stores a new review, and returns it with each finding's date and acceptance.
 Result<Review> record(store::Database& database, const QString& cluster, Review review);
@@ -44,12 +45,7 @@ Result<void> storeAcceptance(store::Database& database, const QString& cluster, 
 Result<Review> lastReview(store::Database& database, const QString& cluster);
 /// What accepting a finding of this review would store. Invalid if the reason is empty.
 Result<Acceptance> acceptanceOf(const Review& review, const QString& id, const QString& reason);
-
-/// Accepts a finding of a recorded review until it gains a subject or becomes more severe, and returns the review as it
-/// then is. Invalid if the reason is empty.
-Result<Review> accept(store::Database& database, const QString& cluster, Review review, const QString& id,
-                      const QString& reason);
-/// Takes an acceptance back, and returns the review as it then is.
-Result<Review> reopen(store::Database& database, const QString& cluster, Review review, const QString& id);
+/// The review with the acceptances that are stored now.
+Result<Review> withAcceptances(store::Database& database, const QString& cluster, Review review);
 
 } // namespace models::review

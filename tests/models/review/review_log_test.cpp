@@ -27,7 +27,9 @@ class ReviewLogTest : public QObject {
     }
     void acceptOrdersAndPayments() const {
         const auto first = record(*m_database, m_cluster, reviewAt(1, {u"orders"_s, u"payments"_s})).value();
-        QVERIFY(accept(*m_database, m_cluster, first, m_kind, u"They are caches."_s).value().findings[0].isAccepted());
+        QVERIFY(storeAcceptance(*m_database, m_cluster, m_kind,
+                                acceptanceOf(first, m_kind, u"They are caches."_s).value()));
+        QVERIFY(withAcceptances(*m_database, m_cluster, first).value().findings[0].isAccepted());
     }
 
 private slots:
@@ -46,9 +48,10 @@ private slots:
     void anAcceptanceNeedsAReasonAndCanBeTakenBack() {
         acceptOrdersAndPayments();
         const auto last = lastReview(*m_database, m_cluster).value();
-        QVERIFY(!accept(*m_database, m_cluster, last, m_kind, u" "_s));
+        QVERIFY(!acceptanceOf(last, m_kind, u" "_s));
         QCOMPARE(summaries(*m_database).value().value(m_cluster), (Summary{.takenMs = 1, .accepted = 1}));
-        QVERIFY(!reopen(*m_database, m_cluster, last, m_kind).value().findings[0].isAccepted());
+        QVERIFY(storeAcceptance(*m_database, m_cluster, m_kind, std::nullopt));
+        QVERIFY(!withAcceptances(*m_database, m_cluster, last).value().findings[0].isAccepted());
         QCOMPARE(summaries(*m_database).value().value(m_cluster), (Summary{.takenMs = 1, .moderate = 1}));
     }
     void anAcceptanceBelongsToOneCluster() {
