@@ -112,7 +112,7 @@ private slots:
             rig.trigger(u"go.place.clusters"_s);
             UNTIL(order(rig) == u"production a-staging");
             UNTIL(tests::CountingUser::has(rig.text(), u"^production needs you first\\..*shipping"_s));
-            UNTIL(says(rig, u"a-staging"_s, u"Group billing is stalled\\."_s));
+            UNTIL(says(rig, u"a-staging"_s, u"Problems: Stalled\\."_s));
 
             pressEnterOn(button(rig, u"Mute"_s, u"production"_s));
             auto* menu = qobject_cast<QMenu*>(tests::waitUntil(u"the menu"_s, QApplication::activePopupWidget));

@@ -2,6 +2,7 @@
 
 #include "models/base/format.h"
 #include "models/problems/problem_log.h"
+#include "models/review/reviewer.h"
 #include "models/session/cluster_session.h"
 
 #include <QCoreApplication>
@@ -83,12 +84,27 @@ bool isOnlyRecovering(const ClusterFacts& facts) {
     return facts.answers && !facts.attention.problems.isEmpty() && facts.attention.problems.first().isRecovering;
 }
 
+/// The list below the rows has the sentences.
+QString labelsOf(const models::watch::Attention& attention) {
+    QStringList labels;
+    QHash<QString, qsizetype> counts;
+    for (const auto& row : attention.problems) {
+        if (!labels.contains(row.label))
+            labels.append(row.label);
+        counts[row.label] += row.records.size();
+    }
+    for (QString& label : labels)
+        if (const qsizetype count = counts.value(label); count > 1)
+            label = FactsText::tr("%1 (%2)").arg(label, models::format::count(count));
+    return labels.join(FactsText::tr(", "));
+}
+
 State stateOfAttention(const models::watch::Attention& attention) {
     switch (attention.state) {
     case ClusterState::Severe:
-        return {Standing::Troubled, Tone::Bad, u"failed"_s, attention.summary};
+        return {Standing::Troubled, Tone::Bad, u"failed"_s, labelsOf(attention)};
     case ClusterState::Warning:
-        return {Standing::Troubled, Tone::Warn, u"warning"_s, attention.summary};
+        return {Standing::Troubled, Tone::Warn, u"warning"_s, labelsOf(attention)};
     case ClusterState::Unknown:
         return {Standing::Unchecked, Tone::Neutral, u"info"_s, attention.summary};
     case ClusterState::Fine:
@@ -179,6 +195,38 @@ void addFullestDisk(ClusterFacts& facts, const models::watch::Watcher& watcher) 
         facts.disk.tone = toneOf(*problem);
 }
 
+RowFigure reviewOf(const ClusterSession& session, bool answers) {
+    const auto* reviewer = models::review::Reviewer::of(&session);
+    if (reviewer == nullptr)
+        return {};
+    const auto& summary = reviewer->summary();
+    if (!summary)
+        return {};
+    RowFigure figure{summary->open() > 0 ? FactsText::tr("%Ln finding(s)", nullptr, summary->open())
+                                         : FactsText::tr("None")};
+    if (summary->severe > 0) {
+        figure.subject = FactsText::tr("%1 severe").arg(models::format::count(summary->severe));
+        figure.tone = Tone::Warn;
+    }
+    QStringList doubts;
+    if (!answers || !reviewer->last() || reviewer->error())
+        doubts.append(
+            FactsText::tr("The last review was on %1.").arg(models::format::dayAndClock(summary->takenMs, false)));
+    if (!summary->isComplete)
+        doubts.append(FactsText::tr("Not everything could be checked."));
+    figure.doubt = doubts.join(u' ');
+    return figure;
+}
+
+/// `isAlone` says that the list below the headline has only this problem, whose sentence is then not repeated.
+QString troubleHeadline(const ClusterFacts& first, bool hasOthers, bool isAlone) {
+    QString headline = hasOthers ? FactsText::tr("%1 needs you first.") : FactsText::tr("%1 needs you.");
+    if (isOnlyRecovering(first))
+        headline = FactsText::tr("%1 is recovering.");
+    headline = headline.arg(first.name);
+    return isAlone ? headline : FactsText::tr("%1 %2", "Two sentences").arg(headline, first.worst);
+}
+
 } // namespace
 
 QString textOf(Remedy remedy) {
@@ -225,6 +273,8 @@ ClusterFacts factsOf(const WatchedCluster& cluster) {
         facts.behind = mostBehindOf(session, cluster.watcher->nowMs());
         addFullestDisk(facts, *cluster.watcher);
     }
+    if (facts.standing < Standing::NotConnected)
+        facts.review = reviewOf(session, facts.answers);
     return facts;
 }
 
@@ -243,11 +293,9 @@ QString headlineOf(const QList<ClusterFacts>& clusters) {
     };
     if (count(Standing::Troubled) > 0) {
         const ClusterFacts& first = clusters.first();
-        if (isOnlyRecovering(first))
-            return FactsText::tr("%1 is recovering. %2").arg(first.name, first.worst);
         const auto troubled = count(Standing::Troubled) - std::ranges::count_if(clusters, isOnlyRecovering);
-        return (troubled > 1 ? FactsText::tr("%1 needs you first. %2") : FactsText::tr("%1 needs you. %2"))
-            .arg(first.name, first.worst);
+        return troubleHeadline(first, troubled > 1,
+                               count(Standing::Troubled) == 1 && first.attention.problems.size() <= 1);
     }
     if (count(Standing::NotConnected) + count(Standing::Stopped) == clusters.size())
         return FactsText::tr("No cluster is connected.");

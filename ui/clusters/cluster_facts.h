@@ -54,6 +54,7 @@ struct ClusterFacts {
     RowFigure behind = {};
     RowFigure disk = {};
     double diskShare = 0;
+    RowFigure review = {}; ///< The last review stays while the cluster does not answer.
     models::watch::Attention attention = {};
     bool operator==(const ClusterFacts&) const = default;
 };

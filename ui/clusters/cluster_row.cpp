@@ -9,6 +9,7 @@
 #include "ui/widgets/short_names.h"
 #include "ui/widgets/table_delegate.h"
 
+#include <QMouseEvent>
 #include <QPainter>
 #include <cmath>
 
@@ -24,7 +25,7 @@ namespace {
 
 constexpr int kRowMargin = 12;
 constexpr int kButtonMargin = 7; ///< The buttons line up with those of the problems.
-constexpr int kWideRowMin = 1000;
+constexpr int kWideRowMin = 1060;
 constexpr int kMarkWidth = 17; ///< A cluster's mark with the gap after it.
 
 QString shownText(const RowFigure& figure) {
@@ -66,8 +67,9 @@ Columns::Columns(const QWidget* row)
         end = cell.left() - qRound(gapBefore * scale);
         return cell;
     };
-    disk = takeLast(isNarrow ? 106 : 120, 12);
-    behind = takeLast(isNarrow ? 96 : 190, isNarrow ? 24 : 40);
+    review = takeLast(96, 4);
+    disk = takeLast(isNarrow ? 96 : 120, 12);
+    behind = takeLast(isNarrow ? 96 : 170, isNarrow ? 24 : 28);
     rate = takeLast(72, isNarrow ? 12 : 4);
     if (!isNarrow)
         spark = takeLast(140, 16);
@@ -116,6 +118,7 @@ QString ClusterRow::description() const {
     add(tr("Traffic: %1."), m_facts.traffic);
     add(tr("Most behind: %1."), m_facts.behind);
     add(tr("Fullest disk: %1."), m_facts.disk);
+    add(tr("Review: %1."), m_facts.review);
     return parts.join(u' ');
 }
 
@@ -130,7 +133,8 @@ void ClusterRow::setTraffic(const QList<double>& rates) {
 }
 
 QWidget* ClusterRow::followInTabOrder(QWidget* before) {
-    for (QWidget* part : std::initializer_list<QWidget*>{this, m_doubts[0], m_doubts[1], m_doubts[2], m_remedy})
+    for (QWidget* part :
+         std::initializer_list<QWidget*>{this, m_doubts[0], m_doubts[1], m_doubts[2], m_remedy, m_doubts[3]})
         setTabOrder(std::exchange(before, part), part);
     return before;
 }
@@ -157,14 +161,23 @@ void ClusterRow::resizeEvent(QResizeEvent* event) {
     placeParts();
 }
 
+void ClusterRow::mousePressEvent(QMouseEvent* event) {
+    const bool isOnReview = !m_facts.review.text.isEmpty() && mirrored(Columns(this).review).contains(event->pos());
+    if (isOnReview && event->button() == Qt::LeftButton)
+        emit reviewWanted();
+    else
+        Button::mousePressEvent(event);
+}
+
 void ClusterRow::placeParts() {
     const Columns columns(this);
     const QSize size = m_remedy->sizeHint().expandedTo({theme::scaled(this, 84), 0});
-    m_remedy->setGeometry(
-        mirrored({QPoint(width() - kButtonMargin - size.width(), (height() - size.height()) / 2), size}));
+    const int end = m_facts.review.text.isEmpty() ? width() - kButtonMargin : columns.review.left() - theme::kGap;
+    m_remedy->setGeometry(mirrored({QPoint(end - size.width(), (height() - size.height()) / 2), size}));
     placeDoubt(0, m_facts.traffic, columns.rate, Qt::AlignTrailing);
     placeDoubt(1, m_facts.behind, columns.behind, Qt::AlignLeading);
     placeDoubt(2, m_facts.disk, columns.disk, Qt::AlignLeading);
+    placeDoubt(3, m_facts.review, columns.review, Qt::AlignTrailing);
 }
 
 void ClusterRow::placeDoubt(std::size_t index, const RowFigure& figure, const QRect& cell, Qt::Alignment alignment) {
@@ -195,6 +208,8 @@ void ClusterRow::paintEvent(QPaintEvent*) {
             paintFigure(painter, m_facts.behind, columns.behind, Qt::AlignLeading);
         if (isFree(columns.disk))
             paintFigure(painter, m_facts.disk, columns.disk, Qt::AlignLeading);
+        if (m_remedy->isHidden() || !m_facts.review.text.isEmpty())
+            paintFigure(painter, m_facts.review, columns.review, Qt::AlignTrailing);
         paintDiskBar(painter, columns.disk);
     }
     if (hasFocus())

@@ -16,7 +16,7 @@ namespace ui::clusters {
 struct Columns {
     explicit Columns(const QWidget* row);
     bool isNarrow = false; ///< There are no sparklines and no second lines.
-    QRect name, state, spark, rate, behind, disk;
+    QRect name, state, spark, rate, behind, disk, review;
 };
 
 class ClusterRow : public widgets::Button {
@@ -36,9 +36,11 @@ public:
 
 signals:
     void remedyWanted(ui::clusters::Remedy remedy);
+    void reviewWanted(); ///< The count of findings was clicked.
 
 protected:
     void paintEvent(QPaintEvent* event) override;
+    void mousePressEvent(QMouseEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
 
 private:
@@ -58,7 +60,7 @@ private:
     QStringList m_allNames;
     QList<double> m_traffic; ///< From 0 to 1.
     widgets::Button* m_remedy;
-    std::array<widgets::Doubt*, 3> m_doubts;
+    std::array<widgets::Doubt*, 4> m_doubts;
 };
 
 } // namespace ui::clusters

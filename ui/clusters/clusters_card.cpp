@@ -69,6 +69,7 @@ protected:
                  columns.spark | columns.rate);
         draw(ClustersCard::tr("Most behind"), columns.behind);
         draw(ClustersCard::tr("Fullest disk"), columns.disk);
+        draw(ClustersCard::tr("Review"), columns.review, Qt::AlignTrailing);
     }
 
 private:
@@ -106,6 +107,7 @@ ClustersCard::Row ClustersCard::makeRow(const QString& key, models::session::Clu
     auto* row = new ClusterRow(open, this);
     open->setParent(row);
     connect(row, &ClusterRow::remedyWanted, this, [this, key](Remedy remedy) { emit remedyWanted(key, remedy); });
+    connect(row, &ClusterRow::reviewWanted, this, [this, key] { emit reviewWanted(key); });
     auto* past = new models::series::PastView(session->metrics(), session->metrics()); // It must not outlive the store.
     connect(row, &QObject::destroyed, past, &QObject::deleteLater);
     return {row, past, new models::activity::PastRequest(session, row), session};

@@ -32,6 +32,7 @@ public:
 
 signals:
     void chosen(const QString& key);
+    void reviewWanted(const QString& key);
     void remedyWanted(const QString& key, ui::clusters::Remedy remedy);
 
 protected:

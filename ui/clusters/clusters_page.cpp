@@ -1,5 +1,6 @@
 #include "ui/clusters/clusters_page.h"
 
+#include "models/review/reviewer.h"
 #include "models/session/cluster_session.h"
 #include "ui/clusters/clusters_card.h"
 #include "ui/clusters/watching_card.h"
@@ -28,6 +29,8 @@ ClustersPage::ClustersPage(shell::PageContext& context, ClusterAccess access, QW
                                          this)) {
     makeCards();
     connect(m_clusters, &ClustersCard::chosen, this, [this](const QString& key) { m_access.open(key); });
+    connect(m_clusters, &ClustersCard::reviewWanted, this,
+            [&context](const QString& key) { context.go({key, u"review"_s, {}, {}}); });
     connect(m_clusters, &ClustersCard::remedyWanted, this, [this](const QString& key, Remedy remedy) {
         m_access.remedy(key, remedy);
         refresh();
@@ -83,6 +86,8 @@ void ClustersPage::refresh() {
     m_facts.clear();
     QHash<QString, models::session::ClusterSession*> sessions;
     for (const WatchedCluster& cluster : m_access.clusters()) {
+        if (auto* reviewer = models::review::Reviewer::of(&cluster.watcher->clusterSession()))
+            reviewer->poll();
         m_facts.append(factsOf(cluster));
         sessions.insert(m_facts.last().key, &cluster.watcher->clusterSession());
     }
