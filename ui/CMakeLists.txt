@@ -18,6 +18,7 @@ add_subdirectory(query)
 add_subdirectory(masking)
 add_subdirectory(overview)
 add_subdirectory(clusters)
+add_subdirectory(review)
 add_subdirectory(maintenance)
 add_subdirectory(topics)
 add_subdirectory(groups)
@@ -48,7 +49,7 @@ add_subdirectory(manual)
 
 # The PageSpecs are a library of their own, so that a feature and its tests do not link all of models/workbench.
 set(features access alerts applications audit backups compose connect deadletters flow groups ksql lab maintenance messages
-  metrics mirrors overview provider replay schemas settings sql state topics)
+  metrics mirrors overview provider replay review schemas settings sql state topics)
 list(TRANSFORM features APPEND /page_specs.cpp OUTPUT_VARIABLE specs)
 list(TRANSFORM features PREPEND ui_ OUTPUT_VARIABLE libraries)
 samsa_ui_library(ui_page_specs SOURCES ${specs} LINKS models_workbench ${libraries})

@@ -25,6 +25,7 @@
 #include "ui/overview/page_specs.h"
 #include "ui/provider/page_specs.h"
 #include "ui/replay/page_specs.h"
+#include "ui/review/page_specs.h"
 #include "ui/schemas/page_specs.h"
 #include "ui/settings/page_specs.h"
 #include "ui/shell/gallery_page.h"
@@ -76,6 +77,7 @@ QList<ui::shell::PageSpec> pagesWithoutCluster(models::workbench::Services& serv
 void registerPages(ui::shell::PageRegistry& pages, models::workbench::Services& services, const WelcomeChoices& choices,
                    const ClusterCommands& clusterCommands) {
     pages.addAll(ui::overview::pageSpecs(services));
+    pages.addAll(ui::review::pageSpecs(services));
     pages.addAll(ui::topics::pageSpecs(services));
     pages.addAll(ui::messages::pageSpecs(services));
     pages.addAll(ui::groups::pageSpecs(services));

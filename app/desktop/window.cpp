@@ -6,6 +6,7 @@
 #include "app/desktop/schema_drop.h"
 #include "models/base/window_content.h"
 #include "models/maintenance/throttle_cleaner.h"
+#include "ui/review/page_specs.h"
 #include "ui/shell/error_text.h"
 #include "ui/shell/tab.h"
 #include "ui/topics/topic_sub_tabs.h"
@@ -64,6 +65,7 @@ Window::Window(Services& services, ui::shell::WindowState& state, ui::theme::App
     };
     m_main = std::make_unique<ui::shell::MainWindow>(m_actions, m_pages, state, &services.jobs, commands);
     rememberConnections(services, *m_main, m_main.get());
+    ui::review::reviewOnConnecting(services, m_main.get());
     m_main->setClusterMenu([this](QMenu* menu, const QString& key) { fillClusterMenu(menu, key); });
     m_main->setConnectionBand([this](const QString& key) { return connectionBand(m_services, m_actions, key); });
     m_main->setLimitedAccess([this](const QString& key) {

@@ -27,7 +27,7 @@ QList<shell::PageSpec> pageSpecs(models::workbench::Services& services, const Op
              .commands = {{u"alerts.add"_s, AlertsPage::tr("Add rule")},
                           {u"alerts.webhook"_s, AlertsPage::tr("Set up webhook…")}},
              .icon = u"activity"_s,
-             .subTab = {u"overview"_s, AlertsPage::tr("Alerts"), 2,
+             .subTab = {u"overview"_s, AlertsPage::tr("Alerts"), 3,
                         [count](const QString& cluster, const QString&) { return count(cluster); }},
              .needsConnection = false,
              .countWarns = true,

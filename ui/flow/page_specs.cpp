@@ -21,13 +21,13 @@ QList<shell::PageSpec> pageSpecs(models::workbench::Services& services, const Ma
              .make = factory(FlowPage::Mode::Map),
              .commands = {{u"flow.export"_s, FlowPage::tr("Export picture")}},
              .icon = u"flow"_s,
-             .subTab = {u"overview"_s, FlowPage::tr("Flow"), 1},
+             .subTab = {u"overview"_s, FlowPage::tr("Flow"), 2},
              .keywords = u"map lineage topology pipeline"_s},
             {.kind = FlowPage::kindOf(FlowPage::Mode::List),
              .title = {},
              .make = factory(FlowPage::Mode::List),
              .icon = u"flow"_s,
-             .subTab = {u"overview"_s, FlowPage::tr("Flow as a list"), 1}}};
+             .subTab = {u"overview"_s, FlowPage::tr("Flow as a list"), 2}}};
 }
 
 } // namespace ui::flow

@@ -52,6 +52,11 @@ const QList<Over>& overs() {
     };
     static const QList<Over> others{
         {"create topic", "topics", false, press("topics.create")},
+        {"accept a finding", "review", false,
+         [](Stage& stage) {
+             stage.go(u"review"_s, {}, {{u"finding"_s, u"single-replica"_s}});
+             press("review.accept")(stage);
+         }},
         {"add partitions", "partitions", true, press("partitions.partitions")},
         {"purge", "partitions", true, press("partitions.purge")},
         {"one setting of many topics", "partitions", true, press("partitions.setting")},

@@ -4,10 +4,12 @@
 #include "models/audit/audit_table_model.h"
 #include "models/base/task.h"
 #include "models/messages/message_window.h"
+#include "models/review/reviewer.h"
 #include "models/series/metrics_store.h"
 #include "tests/support/local_filler.h"
 #include "tests/support/session_filler.h"
 #include "tests/support/subject_filler.h"
+#include "tests/ui/walk/made_up_review.h"
 #include "tests/ui/walk/maintenance_states.h"
 #include "ui/topics/topic_settings_page.h"
 #include "ui/widgets/table_view.h"
@@ -146,6 +148,10 @@ Stage::Stage(State state) : m_state(state) {
     auto* masks = m_services->masks(m_cluster);
     if (!masks->isLoaded() && !QSignalSpy(masks, &masking::ClusterMasks::changed).wait(30'000))
         qFatal("the masking rules were not read");
+    review::Reviewer::of(m_session)->setRead([state](operations::Context&) -> Result<review::Review> {
+        return state == State::Full ? madeUpReview(longTopic(), kNow)
+                                    : review::Review{.takenMs = kNow, .checked = {review::allChecks().first().title}};
+    });
     if (state != State::Loading)
         SessionFiller::giveHandle(*m_session);
     fill();
@@ -544,6 +550,8 @@ void Stage::go(const QString& kind, const QString& name, const QMap<QString, QSt
         fillCompaction();
     if (kind == u"audit")
         waitForAudit();
+    if (kind == u"review" && !QTest::qWaitFor([this] { return !review::Reviewer::of(m_session)->isRunning(); }, 30'000))
+        qFatal("the review did not end");
     if (kind == u"manual" &&
         !QTest::qWaitFor([this] { return !main().page()->findChild<QTextBrowser*>()->document()->isEmpty(); }, 30'000))
         qFatal("the manual was not shown");
