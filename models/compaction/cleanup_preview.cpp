@@ -1,12 +1,13 @@
 #include "models/compaction/cleanup_preview.h"
 
 #include "models/base/format.h"
-#include "models/compaction/survey_estimator.h"
+#include "models/compaction/cleanup_words.h"
 #include "models/topics/setting_guide.h"
 #include "models/topics/topic_plans.h"
 
 #include <QCoreApplication>
 #include <cmath>
+#include <utility>
 
 using namespace Qt::StringLiterals;
 
@@ -17,50 +18,44 @@ struct PreviewText {
     Q_DECLARE_TR_FUNCTIONS(Compaction)
 };
 
-QString retentionRule(const CompactionSettings& settings) {
+QString retentionRule(const CleanupSettings& settings) {
     const QString age = topics::settingShown(u"retention.ms"_s, QString::number(settings.retentionMs));
     const QString size = topics::settingShown(u"retention.bytes"_s, QString::number(settings.retentionBytes));
-    if (!settings.deletes || (settings.retentionMs == kNoLimit && settings.retentionBytes == kNoLimit))
-        return {};
-    return settings.retentionBytes == kNoLimit ? PreviewText::tr("Messages are deleted after %1").arg(age)
-           : settings.retentionMs == kNoLimit
+    if (!settings.hasRetentionLimit())
+        return PreviewText::tr("Every message is kept");
+    return !deletesBySize(settings) ? PreviewText::tr("Messages are deleted after %1").arg(age)
+           : !deletesByAge(settings)
                ? PreviewText::tr("Messages are deleted when a partition exceeds %1").arg(size)
                : PreviewText::tr("Messages are deleted after %1, or when a partition exceeds %2").arg(age, size);
 }
 
-/// Needs a complete survey, because retention goes by the sizes and the newest timestamps of segments.
-QString retentionEffect(const TopicForecast& retention) {
-    if (retention.removableRecords >= 1)
-        return PreviewText::tr("Retention permanently deletes about %1 at the brokers' next check.")
-            .arg(topics::messagesText(std::llround(retention.removableRecords)));
-    return retention.when == When::ByAge
-               ? PreviewText::tr("Retention deletes nothing yet; the oldest messages are due %1.")
-                     .arg(whenText(retention.when, retention.inMs))
-               : PreviewText::tr("Retention deletes nothing now.");
+qint64 bytesOf(const TopicSurvey& survey) {
+    double bytes = 0;
+    for (const auto& partition : survey.partitions)
+        bytes += partition.bytes;
+    return std::llround(bytes);
 }
 
-void previewRetention(const TopicSurvey* survey, const CompactionSettings& inForce, const CompactionSettings& wanted,
-                      qint64 nowMs, CleanupPreview& preview) {
-    const QString rule = retentionRule(wanted);
-    if (!wanted.compacts)
-        preview.headline = rule.isEmpty() ? PreviewText::tr("Every message is kept") : rule;
-    if (rule.isEmpty())
-        return;
-    QString effect;
-    if (survey != nullptr && survey->complete() && survey->records() > 0) {
-        const auto retention = retentionForecast(survey->partitions, inForce, wanted, nowMs);
-        effect = retentionEffect(retention);
-        if (!wanted.compacts) {
-            preview.freedBytes = std::llround(retention.removableBytes);
-            preview.keptBytes = std::llround(retention.bytes) - preview.freedBytes;
-        }
-    } else if (survey != nullptr && !survey->complete()) {
-        effect = PreviewText::tr("How many messages retention deletes now is not known from this sample.");
+void showFreed(const TopicSurvey& survey, double bytes, CleanupPreview& preview) {
+    preview.freedBytes = std::min<qint64>(std::llround(bytes), bytesOf(survey));
+    preview.keptBytes = bytesOf(survey) - preview.freedBytes;
+}
+
+/// The earlier loss gets the prominent line, and the later one becomes a sentence.
+void showEarliestLoss(const RetentionForecast& retention, const CompactionForecast& compaction,
+                      CleanupPreview& preview) {
+    QString later = firstDeletionSentence(retention);
+    preview.earliest = firstCompactionSentence(compaction);
+    if (retention.next < compaction.next && !later.isEmpty()) {
+        std::swap(preview.earliest, later);
+        if (!retention.next.isCertain)
+            preview.earliestDoubt = PreviewText::tr("Kafka deletes whole segments, so a message stays until the rest "
+                                                    "of its segment is beyond the limit, too.");
+    } else if (compaction.isEstimated) {
+        preview.earliestDoubt = estimateDoubt();
     }
-    if (wanted.compacts)
-        preview.sentences.append(PreviewText::tr("%1, even the latest of a key.").arg(rule));
-    if (!effect.isEmpty())
-        preview.sentences.append(effect);
+    if (!later.isEmpty())
+        preview.sentences.prepend(later);
 }
 
 /// The offsets that no longer hold a message. Without transactions, only compaction leaves such gaps.
@@ -85,78 +80,102 @@ QString compactionHeadline(const TopicSurvey& survey, qint64 removed, bool isExa
     return (isExact ? PreviewText::tr("%1 become %2") : PreviewText::tr("%1 become about %2")).arg(all, left);
 }
 
-void previewCompaction(const TopicSurvey& survey, const TopicForecast& picture, qint64 removed,
-                       const CompactionSettings& wanted, CleanupPreview& preview) {
-    const bool isExact = !picture.sampled && !survey.hasTransactions;
+void previewCompaction(const TopicSurvey& survey, const CompactionForecast& forecast, const CleanupSettings& wanted,
+                       CleanupPreview& preview) {
+    const qint64 removed = std::min<qint64>(std::llround(forecast.eventualRecords), survey.records());
+    const bool isExact = !survey.isSampled() && !survey.hasTransactions;
     preview.headline = compactionHeadline(survey, removed, isExact);
-    preview.freedBytes = std::llround(std::min(picture.eventualBytes, picture.bytes));
-    preview.keptBytes = std::llround(picture.bytes) - preview.freedBytes;
-    const QString amount = topics::messagesText(removed);
-    if (!survey.complete())
+    showFreed(survey, forecast.eventualBytes, preview);
+    if (!survey.complete()) {
         preview.sentences.append(
             PreviewText::tr("Compaction permanently removes all but the latest message of each key. "
                             "The rest of the topic may lose a larger share."));
-    else if (removed == 0 && isExact && compactedAlready(survey) > 0)
+        // Of all that can hold compaction back, a sample shows only the lag.
+        CompactionForecast known;
+        known.holds.minLag = wanted.minCompactionLagMs > 0;
+        preview.sentences += holdSentences(known, wanted);
+    } else if (removed > 0) {
+        preview.sentences += holdSentences(forecast, wanted);
+    } else if (isExact && compactedAlready(survey) > 0) {
         preview.sentences.append(PreviewText::tr("It has kept the latest message of each key, which makes %1.")
                                      .arg(topics::messagesText(survey.records())));
-    else if (removed == 0)
+    } else {
         preview.sentences.append(isExact ? PreviewText::tr("Each key has only one message so far.")
                                          : PreviewText::tr("No key with several messages was found."));
-    else
-        preview.sentences << (isExact ? PreviewText::tr("Compaction permanently removes %1.")
-                                      : PreviewText::tr("Compaction permanently removes about %1."))
-                                 .arg(amount)
-                          << removalTimes(picture, wanted);
-    if (picture.tombstones > picture.expiredTombstones)
+    }
+    if (std::ranges::any_of(survey.partitions, [](const auto& each) { return each.tombstones > each.expired; }))
         preview.sentences.append(PreviewText::tr("A key that ends with a tombstone disappears later."));
-    if (picture.sampled)
-        preview.caveats.append(PreviewText::tr("The topic has so many keys that only a sample of them was counted."));
+    if (survey.isSampled())
+        preview.doubts.append(PreviewText::tr("The topic has so many keys that only a sample of them was counted."));
     if (survey.hasTransactions)
-        preview.caveats.append(PreviewText::tr("Messages of aborted transactions were counted like the others."));
-    if (picture.estimated && removed > 0 && survey.complete())
-        preview.caveats.append(PreviewText::tr("Kafka does not report its segments, so the time is an estimate."));
+        preview.doubts.append(PreviewText::tr("Messages of aborted transactions were counted like the others."));
 }
 
-QString keysSentence(const TopicSurvey* survey) {
+QString keysSentence(const TopicSurvey* survey, const CleanupSettings& inForce) {
     if (survey != nullptr && survey->keyless() > 0)
         return PreviewText::tr("Samsa found %1 without a key. Compaction removes such messages, and a compacted topic "
                                "refuses new ones.")
             .arg(topics::messagesText(survey->keyless()));
+    if (inForce.compact)
+        return {};
     return survey != nullptr && survey->complete() && survey->records() > 0
                ? PreviewText::tr("Every message has a key. A compacted topic refuses messages without one.")
                : PreviewText::tr("A compacted topic refuses messages without a key.");
 }
 
+/// Says what the settings mean for any topic.
+CleanupPreview previewSettings(const CleanupSettings& inForce, const CleanupSettings& wanted) {
+    CleanupPreview preview;
+    preview.headline = wanted.compact ? PreviewText::tr("The latest message of each key stays") : retentionRule(wanted);
+    if (!wanted.compact)
+        preview.sentences.append(inForce.compact ? PreviewText::tr("Compaction will be off, so old values stay, too.")
+                                                 : PreviewText::tr("Compaction is off, so old values stay, too."));
+    else if (wanted.hasRetentionLimit())
+        preview.sentences.append(PreviewText::tr("%1, even the latest of a key.").arg(retentionRule(wanted)));
+    return preview;
+}
+
+void previewMessages(const TopicSurvey& survey, const CleanupSettings& inForce, const CleanupSettings& wanted,
+                     qint64 nowMs, CleanupPreview& preview) {
+    CleanupSettings compacting = wanted;
+    compacting.compact = true;
+    const auto compaction = forecastCompaction(survey.partitions, inForce, compacting, nowMs);
+    if (wanted.compact) {
+        const QStringList ofRetention = std::exchange(preview.sentences, {});
+        previewCompaction(survey, compaction, wanted, preview);
+        preview.sentences += ofRetention;
+    } else if (!inForce.compact && compaction.eventualRecords >= 1) {
+        preview.sentences.append(
+            PreviewText::tr("Turning it on would remove %1.").arg(removedAmount(survey, compaction)));
+    }
+    // Times need the sizes and the newest timestamps, which a sample lacks.
+    if (!survey.complete())
+        return;
+    const auto retention = forecastRetention(survey.partitions, inForce, wanted, nowMs);
+    if (!wanted.compact && retention.next.isCertain)
+        showFreed(survey, retention.bytes, preview);
+    showEarliestLoss(retention, wanted.compact && compaction.eventualRecords >= 1 ? compaction : CompactionForecast(),
+                     preview);
+}
+
 } // namespace
 
-CleanupPreview previewCleanup(const TopicSurvey* survey, const CompactionSettings& inForce,
-                              const CompactionSettings& wanted, qint64 nowMs) {
-    CleanupPreview preview;
-    const bool hasMessages = survey != nullptr && survey->records() > 0;
-    CompactionSettings compacting = wanted;
-    compacting.compacts = true;
-    const auto picture =
-        hasMessages ? compactionForecast(survey->partitions, inForce, compacting, nowMs) : TopicForecast();
-    const qint64 removed = hasMessages ? std::min<qint64>(std::llround(picture.eventualRecords), survey->records()) : 0;
-
-    if (wanted.compacts) {
-        preview.headline = PreviewText::tr("The latest message of each key stays");
-        preview.keys = keysSentence(survey);
+CleanupPreview previewCleanup(const TopicSurvey* survey, const CleanupSettings& inForce, const CleanupSettings& wanted,
+                              qint64 nowMs) {
+    CleanupPreview preview = previewSettings(inForce, wanted);
+    if (wanted.compact) {
+        preview.keys = keysSentence(survey, inForce);
         preview.hasKeyless = survey != nullptr && survey->keyless() > 0;
-        if (hasMessages)
-            previewCompaction(*survey, picture, removed, wanted, preview);
     }
-    previewRetention(survey, inForce, wanted, nowMs, preview);
-    if (!wanted.compacts) {
-        preview.sentences.append(inForce.compacts ? PreviewText::tr("Compaction will be off, so old values stay, too.")
-                                                  : PreviewText::tr("Compaction is off, so old values stay, too."));
-        if (!inForce.compacts && removed > 0)
-            preview.sentences.append(
-                PreviewText::tr("Turning it on would remove %1.").arg(removedAmount(*survey, picture)));
-    }
-    if (survey != nullptr && !survey->complete())
-        preview.caveats.prepend(PreviewText::tr("Not all of the topic was read: %1.").arg(survey->problems.value(0)));
-    else if (survey != nullptr && !hasMessages)
+    if (survey == nullptr)
+        return preview;
+    if (!survey->complete())
+        preview.doubts.append(PreviewText::tr("Not all of the topic was read (%1), so it is unknown when messages are "
+                                              "removed.")
+                                  .arg(survey->problems.value(0)));
+    if (survey->records() > 0)
+        previewMessages(*survey, inForce, wanted, nowMs, preview);
+    else if (survey->complete())
         preview.sentences.prepend(PreviewText::tr("The topic has no messages."));
     return preview;
 }

@@ -26,14 +26,17 @@ void CompactionAnalysis::clear() {
     emit forecastChanged();
 }
 
-void CompactionAnalysis::measure(const client::ClientConfig& config, const QString& topic,
-                                 const SurveyOptions& options) {
+void CompactionAnalysis::measure(const client::ClientConfig& config, const QString& topic, const SurveyOptions& options,
+                                 const QString& clusterKey) {
     stop();
     const quint64 number = ++m_measuring;
     m_state = State::Measuring;
     m_job = m_jobs->start<TopicSurvey>(
         tr("Read the keys of %1").arg(topic),
-        [config, topic, options](JobControl& control) { return surveyTopic(config, topic, options, control); }, this,
+        [config, topic, options, clusterKey](JobControl& control) {
+            return surveyTopic(config, topic, withLocalStorage(options, clusterKey), control);
+        },
+        this,
         [this, number](Result<TopicSurvey> outcome) {
             if (number != m_measuring)
                 return;
@@ -71,7 +74,7 @@ QString CompactionAnalysis::progressText() const {
     return m_job ? m_job->detail() : QString();
 }
 
-void CompactionAnalysis::ask(const CompactionSettings& inForce, const CompactionSettings& wanted) {
+void CompactionAnalysis::ask(const CleanupSettings& inForce, const CleanupSettings& wanted) {
     m_inForce = inForce;
     m_wanted = wanted;
     ++m_asked;

@@ -19,7 +19,8 @@ public:
     ~CompactionAnalysis() override; ///< what is being measured ends
 
     /// Another measuring replaces what was measured when it is through; until then the old one stays.
-    void measure(const client::ClientConfig& config, const QString& topic, const SurveyOptions& options);
+    void measure(const client::ClientConfig& config, const QString& topic, const SurveyOptions& options,
+                 const QString& clusterKey = {});
     void stop();
     /// Another topic: nothing is known.
     void clear();
@@ -33,7 +34,7 @@ public:
     [[nodiscard]] std::shared_ptr<const TopicSurvey> survey() const { return m_survey; } ///< null = never measured
 
     /// Answers by forecastChanged(), soon. A later question replaces an earlier one.
-    void ask(const CompactionSettings& inForce, const CompactionSettings& wanted);
+    void ask(const CleanupSettings& inForce, const CleanupSettings& wanted);
     /// Until there is a survey, it says only what the settings mean.
     [[nodiscard]] const CleanupPreview& preview() const { return m_preview; }
 
@@ -52,7 +53,7 @@ private:
     State m_state = State::Idle;
     Error m_error;
     std::shared_ptr<const TopicSurvey> m_survey;
-    CompactionSettings m_inForce, m_wanted;
+    CleanupSettings m_inForce, m_wanted;
     CleanupPreview m_preview;
 };
 

@@ -1,9 +1,11 @@
 // `topic compaction`: what compaction and retention remove from each partition.
 
 #include "models/changes/cluster_reads.h"
+#include "models/compaction/cleanup_words.h"
 #include "models/compaction/survey_estimator.h"
 #include "models/operations/harm.h"
 #include "models/topics/setting_arguments.h"
+#include "models/topics/setting_conflicts.h"
 #include "models/topics/topic_plans.h"
 
 #include <QCoreApplication>
@@ -18,36 +20,58 @@ struct QueryText {
     Q_DECLARE_TR_FUNCTIONS(Compaction)
 };
 
-operations::Section forecastSection(const TopicSurvey& survey, const CompactionSettings& inForce,
-                                    const CompactionSettings& wanted) {
-    const auto compaction = compactionForecast(survey.partitions, inForce, wanted, survey.takenMs).partitions;
-    const auto retention = retentionForecast(survey.partitions, inForce, wanted, survey.takenMs).partitions;
+PlainCell dueCell(const Due& due) {
+    return {dueText(due), due.kind == Due::Kind::At ? static_cast<double>(due.inMs) : -1};
+}
+
+PlainCell holdsCell(const Holds& holds) {
+    QStringList names;
+    for (const auto& [applies, name] :
+         {std::pair(holds.openTransaction, u"open-transaction"_s), std::pair(holds.minLag, u"min-lag"_s),
+          std::pair(holds.activeSegment, u"active-segment"_s), std::pair(holds.dirtyRatio, u"dirty-ratio"_s)})
+        if (applies)
+            names.append(name);
+    return operations::listCell(names);
+}
+
+QList<Column> forecastColumns(const CleanupSettings& wanted) {
     const auto column = [](const QString& id, const QString& title, bool isShown = true) {
         return Column{id, title, true, {}, isShown};
     };
-    PlainTable table{{column(u"partition"_s, QueryText::tr("Partition")),
-                      column(u"messages"_s, QueryText::tr("Messages")), column(u"keys"_s, QueryText::tr("Keys")),
-                      column(u"tombstones"_s, QueryText::tr("Tombstones")), column(u"bytes"_s, QueryText::tr("Size")),
-                      column(u"compactableMessages"_s, QueryText::tr("Compactable now"), wanted.compacts),
-                      column(u"compactedMessages"_s, QueryText::tr("Compacted in the end"), wanted.compacts),
-                      column(u"compactedBytes"_s, QueryText::tr("Freed by compaction"), wanted.compacts),
-                      column(u"nextCompactionMs"_s, QueryText::tr("Next compaction"), wanted.compacts),
-                      column(u"beyondRetentionMessages"_s, QueryText::tr("Beyond retention"), wanted.deletes),
-                      column(u"beyondRetentionBytes"_s, QueryText::tr("Freed by retention"), wanted.deletes),
-                      column(u"nextDeletionMs"_s, QueryText::tr("Next deletion"), wanted.deletes)}};
-    const auto whenCell = [](const PartitionForecast& one) {
-        return PlainCell{whenText(one.when, one.inMs), static_cast<double>(one.inMs)};
-    };
-    for (qsizetype i = 0; i < survey.partitions.size(); ++i) {
-        const auto& read = survey.partitions[i];
-        table.rows.append({QString::number(read.partition),
-                           {idCell(read.partition), countCell(read.records), countCell(std::llround(read.keys)),
-                            countCell(read.tombstones), bytesCell(std::llround(read.bytes)),
-                            countCell(std::llround(compaction[i].removableRecords)),
-                            countCell(std::llround(compaction[i].eventualRecords)),
-                            bytesCell(std::llround(compaction[i].eventualBytes)), whenCell(compaction[i]),
-                            countCell(std::llround(retention[i].removableRecords)),
-                            bytesCell(std::llround(retention[i].removableBytes)), whenCell(retention[i])}});
+    return {column(u"partition"_s, QueryText::tr("Partition")),
+            column(u"messages"_s, QueryText::tr("Messages")),
+            column(u"keys"_s, QueryText::tr("Keys")),
+            column(u"tombstones"_s, QueryText::tr("Tombstones")),
+            column(u"bytes"_s, QueryText::tr("Size")),
+            column(u"compactableMessages"_s, QueryText::tr("Compactable now"), wanted.compact),
+            column(u"compactedMessages"_s, QueryText::tr("Compacted in the end"), wanted.compact),
+            column(u"compactedBytes"_s, QueryText::tr("Freed by compaction"), wanted.compact),
+            column(u"nextCompactionMs"_s, QueryText::tr("Earliest compaction"), wanted.compact),
+            column(u"waitsForWrite"_s, QueryText::tr("Waits for a write"), false),
+            column(u"compactionIsCertain"_s, QueryText::tr("Compaction is certain"), false),
+            column(u"heldBackBy"_s, QueryText::tr("Held back by"), false),
+            column(u"beyondRetentionMessages"_s, QueryText::tr("Beyond retention"), wanted.deleteOld),
+            column(u"beyondRetentionBytes"_s, QueryText::tr("Freed by retention"), wanted.deleteOld),
+            column(u"nextDeletionMs"_s, QueryText::tr("Earliest deletion"), wanted.deleteOld),
+            column(u"deletionIsCertain"_s, QueryText::tr("Deletion is certain"), false)};
+}
+
+operations::Section forecastSection(const TopicSurvey& survey, const CleanupSettings& inForce,
+                                    const CleanupSettings& wanted) {
+    PlainTable table{forecastColumns(wanted)};
+    for (const auto& read : survey.partitions) {
+        const auto compaction = forecastCompaction(read, inForce, wanted, survey.takenMs);
+        const auto retention = forecastRetention(read, inForce, wanted, survey.takenMs);
+        table.rows.append(
+            {QString::number(read.partition),
+             {idCell(read.partition), countCell(read.records), countCell(std::llround(read.keys)),
+              countCell(read.tombstones), bytesCell(std::llround(read.bytes)),
+              countCell(std::llround(compaction.removableRecords)), countCell(std::llround(compaction.eventualRecords)),
+              bytesCell(std::llround(compaction.eventualBytes)), dueCell(compaction.next),
+              operations::flagCell(compaction.next.kind == Due::Kind::AfterWrite),
+              operations::flagCell(compaction.next.isCertain), holdsCell(compaction.holds),
+              countCell(std::llround(retention.records)), bytesCell(std::llround(retention.bytes)),
+              dueCell(retention.next), operations::flagCell(retention.next.isCertain)}});
     }
     return {.id = u"partitions"_s,
             .title = QueryText::tr("What cleanup removes"),
@@ -59,6 +83,19 @@ operations::Section forecastSection(const TopicSurvey& survey, const CompactionS
                           QueryText::tr("some messages could not be read (%1)").arg(survey.problems.value(0)))};
 }
 
+/// When the first message can be lost, and what holds compaction back.
+QStringList forecastNotes(const TopicSurvey& survey, const CleanupSettings& inForce, const CleanupSettings& wanted) {
+    if (!survey.complete())
+        return {};
+    const auto compaction = forecastCompaction(survey.partitions, inForce, wanted, survey.takenMs);
+    QStringList notes{firstDeletionSentence(forecastRetention(survey.partitions, inForce, wanted, survey.takenMs))};
+    if (compaction.eventualRecords >= 1)
+        notes << firstCompactionSentence(compaction) << holdSentences(compaction, wanted)
+              << (compaction.isEstimated ? estimateDoubt() : QString());
+    notes.removeAll(QString());
+    return notes;
+}
+
 Result<operations::Answer> describeCompaction(const operations::Arguments& arguments, operations::Context& context) {
     const QString name = arguments.text(u"topic"_s);
     const auto edits = TRY(topics::parseSettings(arguments.texts(u"set"_s)));
@@ -67,23 +104,26 @@ Result<operations::Answer> describeCompaction(const operations::Arguments& argum
     topics::SettingValues values;
     for (const auto& entry : entries)
         values.insert(entry.name, entry.value.value_or(QString()));
-    const auto inForce = CompactionSettings::of(values);
+    const auto inForce = CleanupSettings::of(values);
+    topics::ChangedSettings changed;
     for (const auto& edit : edits) {
-        if (!CompactionSettings::names().contains(edit.name))
+        if (!CleanupSettings::names().contains(edit.name))
             return fail(
                 ErrorCode::Invalid, edit.name,
-                QueryText::tr("only these settings affect cleanup: %1").arg(CompactionSettings::names().join(u", ")));
-        values.insert(edit.name, edit.value);
+                QueryText::tr("only these settings affect cleanup: %1").arg(CleanupSettings::names().join(u", ")));
+        changed.insert(edit.name, edit.value);
     }
-    const auto wanted = CompactionSettings::of(values);
+    TRY(topics::refuseConflicts(QueryText::tr("analyze %1").arg(name), values, changed));
+    const auto wanted = CleanupSettings::of(topics::valuesAfter(values, changed));
 
     auto* estimator = TRY(context.backend<SurveyEstimator>());
-    const auto survey = TRY(estimator->survey(topic, 0));
+    const auto survey = TRY(estimator->survey(context.cluster().key, topic, 0));
     operations::Answer answer{{forecastSection(survey, inForce, wanted)}};
-    if (!wanted.compacts)
+    answer.notes = forecastNotes(survey, inForce, wanted);
+    if (!wanted.compact)
         answer.notes.append(
             QueryText::tr("Compaction is off. Add --set cleanup.policy=compact to see what it would remove."));
-    else if (wanted.deletes)
+    else if (wanted.deleteOld)
         answer.notes.append(QueryText::tr("Compaction and retention are counted separately, so a message may be in "
                                           "both figures."));
     if (wanted != inForce) {
@@ -91,9 +131,8 @@ Result<operations::Answer> describeCompaction(const operations::Arguments& argum
         answer.notes += sentences.losses + sentences.consequences + textsOf(sentences.harms) + sentences.warnings;
         answer.notes.append(QueryText::tr("Nothing was changed: samsa topic set applies settings."));
     }
-    answer.notes.append(QueryText::tr("Kafka does not report segment boundaries or how far the cleaner got, so both "
-                                      "are estimated. Times assume the current write rate."));
-    if (std::ranges::any_of(survey.partitions, [](const PartitionSurvey& each) { return each.weight > 1; }))
+    answer.notes.removeDuplicates();
+    if (survey.isSampled())
         answer.notes.append(
             QueryText::tr("There are too many keys to hold in memory, so their number is estimated from a sample."));
     return answer;
@@ -105,7 +144,8 @@ void declareDescribeCompaction(operations::Registry& registry) {
     registry.add(
         {.id = u"topic compaction"_s,
          .title = QueryText::tr("Estimate what compaction removes from a topic, and when"),
-         .description = QueryText::tr("It reads the whole topic once, and changes nothing."),
+         .description = QueryText::tr("It reads the whole topic once, and changes nothing. Its times are the earliest "
+                                      "ones, whether writes stop or go on at the current rate."),
          .parameters = {topics::topicParameter(QueryText::tr("The topic.")),
                         {.name = u"set"_s,
                          .help = QueryText::tr("Estimate with this setting, given as NAME=VALUE, without applying it."),

@@ -3,6 +3,7 @@
 #include <QHashFunctions>
 #include <QRandomGenerator>
 #include <algorithm>
+#include <utility>
 
 namespace models::compaction {
 
@@ -17,13 +18,13 @@ size_t hashSeed() {
 void join(Slice& into, const Slice& next) {
     into.next = next.next;
     into.records += next.records;
+    into.batches += next.batches;
     into.bytes += next.bytes;
     if (into.oldestMs < 0)
         into.oldestMs = next.oldestMs;
     into.newestMs = std::max(into.newestMs, next.newestMs);
     into.supersededRecords += next.supersededRecords;
     into.supersededBytes += next.supersededBytes;
-    into.supersededCleanBytes += next.supersededCleanBytes;
     into.tombstones += next.tombstones;
     into.expired += next.expired;
     into.expiredBytes += next.expiredBytes;
@@ -32,6 +33,11 @@ void join(Slice& into, const Slice& next) {
 }
 
 } // namespace
+
+bool hasBoundary(const QList<qint64>& boundaries, qint64 after, qint64 upTo) {
+    const auto next = std::ranges::upper_bound(boundaries, after);
+    return next != boundaries.end() && *next <= upTo;
+}
 
 PartitionGatherer::PartitionGatherer(int partition, qint64 begin, qint64 end, std::size_t keysMax, qint64 nowMs) : m_keys(keysMax), m_expected(begin), m_nowMs(nowMs) {
     m_survey.partition = partition;
@@ -42,7 +48,13 @@ PartitionGatherer::PartitionGatherer(int partition, qint64 begin, qint64 end, st
     m_survey.cleanAtMost = end;
 }
 
+void PartitionGatherer::setFiles(qint64 cleanOffset, const QList<qint64>& segmentBases) {
+    m_survey.cleanOffset = cleanOffset;
+    m_survey.segmentBases = segmentBases;
+}
+
 void PartitionGatherer::skip(qint64 from, qint64 to) {
+    m_survey.hasTransactions = true;
     if (from <= m_expected)
         m_expected = std::max(m_expected, to);
 }
@@ -63,6 +75,12 @@ bool PartitionGatherer::take(const wire::ScanBatch& batch) {
     wire::RawRecord record;
     while (cursor.next(record))
         see(record, static_cast<double>(record.body.size() + 1) * share, deadline, slice);
+    if (!batch.wire.empty()) { // librdkafka does not show the batches that the broker stores.
+        slice.bytes = static_cast<double>(batch.wire.size());
+        slice.oldestMs = slice.newestMs;
+    }
+    slice.oldestMs = m_clock.aged(slice.oldestMs);
+    slice.newestMs = m_clock.aged(slice.newestMs);
     add(slice);
     return !cursor.broken();
 }
@@ -77,13 +95,6 @@ void PartitionGatherer::see(const wire::RawRecord& record, double bytes, std::op
     if (!record.hasValue() && record.hasKey()) {
         flags |= KeyVersions::Tombstone;
         ++slice.tombstones;
-        if (deadline) {
-            auto& deadlines = m_survey.deadlines;
-            if (deadlines.size() >= kDeadlinesMax && !deadlines.contains(*deadline)) // the nearest one stands for it
-                ++(deadlines.lowerBound(*deadline) == deadlines.end() ? std::prev(deadlines.end()) : deadlines.lowerBound(*deadline)).value();
-            else
-                ++deadlines[*deadline];
-        }
         if (deadline && *deadline <= m_nowMs) {
             flags |= KeyVersions::Expired;
             ++slice.expired;
@@ -110,8 +121,6 @@ void PartitionGatherer::see(const wire::RawRecord& record, double bytes, std::op
         return; // goes for its own reason
     slice.supersededRecords += weight;
     slice.supersededBytes += weight * static_cast<double>(before->bytes);
-    if (before->offset < m_survey.cleanUpTo())
-        slice.supersededCleanBytes += weight * static_cast<double>(before->bytes);
 }
 
 void PartitionGatherer::add(const Slice& slice) {
@@ -120,17 +129,22 @@ void PartitionGatherer::add(const Slice& slice) {
     m_survey.bytes += slice.bytes;
     m_survey.tombstones += slice.tombstones;
     m_survey.expired += slice.expired;
-    slices.append(slice);
-    if (slices.size() <= kSlicesMax)
-        return;
-    QList<Slice> halved;
-    halved.reserve(kSlicesMax);
-    for (qsizetype i = 0; i < slices.size(); i += 2) {
-        halved.append(slices[i]);
-        if (i + 1 < slices.size())
-            join(halved.last(), slices[i + 1]);
+    const auto append = [this, &slices](const Slice& next) {
+        if (!slices.isEmpty() && canJoin(slices.last(), next))
+            join(slices.last(), next);
+        else
+            slices.append(next);
+    };
+    append(slice);
+    while (slices.size() > kSlicesMax + m_survey.segmentBases.size()) {
+        m_survey.batchesPerSlice *= 2;
+        std::ranges::for_each(std::exchange(slices, {}), append);
     }
-    slices = halved;
+}
+
+bool PartitionGatherer::canJoin(const Slice& slice, const Slice& next) const {
+    return slice.batches + next.batches <= m_survey.batchesPerSlice &&
+           !hasBoundary(m_survey.segmentBases, slice.first, next.first);
 }
 
 PartitionSurvey PartitionGatherer::finish() {

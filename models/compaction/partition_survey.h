@@ -2,11 +2,11 @@
 // What one reading of a partition measured, as a value, and how it is gathered. A partition is cut into slices of offsets; when there are too many, neighbours become
 // one: small topics are known batch by batch, large ones to a thousandth.
 
+#include "embedded-broker/base/data_clock.h"
 #include "models/compaction/key_versions.h"
 #include "models/wire/record_cursor.h"
 
 #include <QList>
-#include <QMap>
 #include <optional>
 
 namespace models::compaction {
@@ -16,13 +16,13 @@ struct Slice {
     qint64 first = 0;
     qint64 next = 0;
     qint64 records = 0;
+    int batches = 1;
     double bytes = 0;
-    qint64 oldestMs = -1; ///< of the first record
+    qint64 oldestMs = -1; ///< The largest timestamp of its first batch.
     qint64 newestMs = -1;
     // What records of this slice make superfluous: earlier versions of their keys, anywhere before.
     double supersededRecords = 0;
     double supersededBytes = 0;
-    double supersededCleanBytes = 0; ///< of these, what lies in the clean part
     qint64 tombstones = 0;           ///< in this slice
     qint64 expired = 0;              ///< of these, past their deadline when it was read
     double expiredBytes = 0;
@@ -36,6 +36,7 @@ struct PartitionSurvey {
     qint64 end = 0;
     qint64 takenMs = 0;
     QList<Slice> slices;
+    int batchesPerSlice = 1; ///< No slice has more.
     qint64 records = 0;
     double bytes = 0;
     qint64 keyless = 0;
@@ -46,7 +47,8 @@ struct PartitionSurvey {
     qint64 cleanAtMost = 0;   ///< first record whose key was there before; `end` = no key is there twice
     qint64 tombstones = 0;
     qint64 expired = 0;
-    QMap<qint64, qint64> deadlines; ///< of tombstones that a cleaning has met: time -> how many; at most kDeadlinesMax
+    bool hasTransactions = false;
+    std::optional<qint64> openTransaction; ///< The first offset of the oldest one.
     bool complete = true;           ///< false: part of it could not be read, or it was stopped
 
     // Only where the files of the log can be read: a cluster on this machine.
@@ -58,17 +60,24 @@ struct PartitionSurvey {
     [[nodiscard]] qint64 cleanUpTo() const { return cleanOffset ? *cleanOffset : cleanAtLeast > begin ? cleanAtMost : begin; }
 };
 
+/// There is one more slice for each segment that is known, because no slice reaches across a boundary.
 inline constexpr int kSlicesMax = 1024;
-inline constexpr int kDeadlinesMax = 64;
+
+/// Whether one of the ascending `boundaries` lies in (after, upTo].
+bool hasBoundary(const QList<qint64>& boundaries, qint64 after, qint64 upTo);
 
 /// Takes the batches of one partition in order. One thread at a time.
 class PartitionGatherer {
 public:
     PartitionGatherer(int partition, qint64 begin, qint64 end, std::size_t keysMax, qint64 nowMs);
-    void setCleanOffset(std::optional<qint64> offset) { m_survey.cleanOffset = offset; }
+    /// These three come before the first batch.
+    void setFiles(qint64 cleanOffset, const QList<qint64>& segmentBases);
+    void setOpenTransaction(qint64 offset) { m_survey.openTransaction = offset; }
+    /// The survey's timestamps are aged by the lab's clock, as the broker's are.
+    void setClock(const broker::DataClock& clock) { m_clock = clock; }
     /// False when its records are damaged; those before count.
     bool take(const wire::ScanBatch& batch);
-    /// Offsets [from, to) hold no records of anybody: the marker of a transaction, or what could not be read.
+    /// Offsets [from, to) hold the marker of a transaction.
     void skip(qint64 from, qint64 to);
     void incomplete() { m_survey.complete = false; }
     [[nodiscard]] PartitionSurvey finish();
@@ -76,10 +85,12 @@ public:
 private:
     void see(const wire::RawRecord& record, double bytes, std::optional<qint64> deadline, Slice& slice);
     void add(const Slice& slice);
+    [[nodiscard]] bool canJoin(const Slice& slice, const Slice& next) const;
     PartitionSurvey m_survey;
     KeyVersions m_keys;
     qint64 m_expected; ///< offset that comes next when nothing was taken out
     qint64 m_nowMs;
+    broker::DataClock m_clock;
     double m_repeated = 0;
 };
 

@@ -10,24 +10,20 @@ namespace models::compaction {
 /// A plan reads no more of a topic than this. For a larger topic it gives a lower bound.
 inline constexpr qint64 kPlanBytesMax = 32'000'000;
 
-/// "about 900 of 1,000 messages (1.2 MB)"
-QString removedAmount(const TopicSurvey& survey, const TopicForecast& picture);
-/// Sentences about when compaction removes them, and what it waits for.
-QStringList removalTimes(const TopicForecast& picture, const CompactionSettings& wanted);
-
 /// Compares what the two settings remove by compaction once the segments have rolled. Retention is not included.
-topics::CleanupSentences compareCompaction(const TopicSurvey& survey, const CompactionSettings& inForce,
-                                           const CompactionSettings& wanted, qint64 nowMs);
+topics::CleanupSentences compareCompaction(const TopicSurvey& survey, const CleanupSettings& inForce,
+                                           const CleanupSettings& wanted, qint64 nowMs);
 
 /// Reads topics for plans and queries. Thread-safe.
 class SurveyEstimator : public topics::CompactionEstimator {
 public:
     explicit SurveyEstimator(client::ClientConfig config)
         : m_config(std::move(config)) {}
-    Result<topics::CleanupSentences> estimate(const client::TopicState& topic, const topics::SettingValues& before,
+    Result<topics::CleanupSentences> estimate(const QString& clusterKey, const client::TopicState& topic,
+                                              const topics::SettingValues& before,
                                               const topics::SettingValues& after) override;
     /// Reads up to `bytesMax` of the topic, or all of it if that is 0.
-    Result<TopicSurvey> survey(const client::TopicState& topic, qint64 bytesMax);
+    Result<TopicSurvey> survey(const QString& clusterKey, const client::TopicState& topic, qint64 bytesMax);
     void cancel() override { m_cancelled = true; }
 
 private:

@@ -2,6 +2,7 @@
 
 #include "models/base/format.h"
 #include "models/base/reason.h"
+#include "models/localcluster/local_storage.h"
 #include "models/wire/topic_scan.h"
 
 #include <QCoreApplication>
@@ -103,7 +104,27 @@ private:
     std::thread m_thread;
 };
 
+void tellWhatIsKnown(PartitionGatherer& gatherer, const wire::TopicScan::Span& span, const LocalLog& log,
+                     const wire::TopicScan::Span& stable) {
+    if (!log.segmentBases.isEmpty())
+        gatherer.setFiles(std::clamp(log.cleanOffset.value_or(span.begin), span.begin, std::max(span.begin, span.end)),
+                          log.segmentBases);
+    if (!stable.error && stable.end < span.end)
+        gatherer.setOpenTransaction(stable.end);
+}
+
 } // namespace
+
+SurveyOptions withLocalStorage(SurveyOptions options, const QString& clusterKey) {
+    auto storage = localcluster::storageOf(clusterKey);
+    options.local.ofBroker = std::move(storage.logDirectories);
+    options.clock = std::move(storage.clock);
+    return options;
+}
+
+bool TopicSurvey::isSampled() const {
+    return std::ranges::any_of(partitions, [](const PartitionSurvey& partition) { return partition.weight > 1; });
+}
 
 bool TopicSurvey::complete() const {
     return std::all_of(partitions.begin(), partitions.end(), [](const auto& partition) { return partition.complete; });
@@ -142,6 +163,9 @@ Result<TopicSurvey> surveyTopic(const client::ClientConfig& config, const QStrin
     const auto logs = readLocalLogs(options.local, topic);
     survey.fromFiles = !logs.isEmpty();
     auto spans = TRY(scan->spans(topic, {}));
+    // Asked second, the last stable offset is below the end only if a transaction is open.
+    const auto stable =
+        scan->spans(topic, {.fromMs = {}, .partitions = {}, .readCommitted = true}).value_or(decltype(spans)());
     survey.takenMs = QDateTime::currentMSecsSinceEpoch();
     Gather gather;
     QList<wire::ScanRange> ranges;
@@ -154,8 +178,8 @@ Result<TopicSurvey> surveyTopic(const client::ClientConfig& config, const QStrin
             gather.problem({it.key(), -1, -1, *it->error});
             continue;
         }
-        if (logs.contains(it.key()))
-            gatherer.setCleanOffset(std::clamp(logs.value(it.key()).cleanOffset.value_or(it->begin), it->begin, std::max(it->begin, it->end)));
+        tellWhatIsKnown(gatherer, *it, logs.value(it.key()), stable.value(it.key(), *it));
+        gatherer.setClock(options.clock);
         if (it->begin >= it->end)
             continue;
         ranges.append({it.key(), it->begin, it->end});
@@ -188,11 +212,8 @@ Result<TopicSurvey> surveyTopic(const client::ClientConfig& config, const QStrin
     for (const auto& [partition, keys] : gather.examples)
         survey.examples += keys.finish();
     std::ranges::stable_sort(survey.examples, std::greater(), &KeyHistory::count);
-    for (auto& [partition, gatherer] : gather.partitions) {
-        auto one = gatherer.finish();
-        one.segmentBases = logs.value(partition).segmentBases;
-        survey.partitions.append(one);
-    }
+    for (auto& [partition, gatherer] : gather.partitions)
+        survey.partitions.append(gatherer.finish());
     return survey;
 }
 

@@ -17,8 +17,12 @@ struct SurveyOptions {
     qint64 bytesMax = 0;                ///< Reading stops after about so many bytes; 0 means no limit.
     std::chrono::seconds timeout{30};   ///< A partition that sends nothing for so long is given up.
     LogDirectories local;               ///< empty: not a cluster of this machine
+    broker::DataClock clock;
     bool keepsExamples = false;
 };
+
+/// Adds what the files of a local cluster tell: its log directories, and the lab's clock. It reads a file.
+SurveyOptions withLocalStorage(SurveyOptions options, const QString& clusterKey);
 
 struct TopicSurvey {
     QString topic;
@@ -32,6 +36,8 @@ struct TopicSurvey {
     [[nodiscard]] bool complete() const;
     [[nodiscard]] qint64 records() const;
     [[nodiscard]] qint64 keyless() const;
+    /// Whether there were so many keys that only a sample of them was counted.
+    [[nodiscard]] bool isSampled() const;
 };
 
 /// Called some ten times a second, on another thread, with offsets and bytes. It returns false to cancel the survey.

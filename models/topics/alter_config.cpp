@@ -11,6 +11,7 @@
 #include "models/providers/provider_admin_topics.h"
 #include "models/topics/cleanup_effects.h"
 #include "models/topics/setting_arguments.h"
+#include "models/topics/setting_conflicts.h"
 #include "models/topics/setting_guide.h"
 #include "models/topics/text.h"
 #include "models/topics/tiered_storage.h"
@@ -432,6 +433,8 @@ Result<operations::Plan> AlterConfig::plan(operations::Context& context) const {
         undo.changes.append({transition.wasSet ? ConfigChange::Op::Set : ConfigChange::Op::Reset, setting.name,
                              transition.wasSet ? entry->value.value_or(QString()) : QString()});
     }
+    if (resource.kind == ResourceKind::Topic)
+        TRY(refuseConflicts(what, before, after));
     decided.shortenedTopics = describeCleanup(context, resource, before, after, plan);
     if (undoable) {
         plan.undo = undo;

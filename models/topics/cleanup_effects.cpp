@@ -4,6 +4,7 @@
 #include "models/changes/affected.h"
 #include "models/changes/cluster_reads.h"
 #include "models/client/config_scope.h"
+#include "models/localcluster/local_storage.h"
 #include "models/topics/setting_guide.h"
 #include "models/topics/text.h"
 #include "models/topics/topic_contents.h"
@@ -18,35 +19,26 @@ using namespace Qt::StringLiterals;
 namespace models::topics {
 namespace {
 
-constexpr qint64 kUnlimited = std::numeric_limits<qint64>::max();
-
-bool policyIncludes(const SettingValues& values, QStringView word) {
-    return values.value(u"cleanup.policy"_s, u"delete"_s).contains(word);
+/// A retention limit that the cluster does not report is taken to be absent, so that any new one counts as stricter.
+CleanupSettings reportedSettings(const SettingValues& values) {
+    CleanupSettings unlimited;
+    unlimited.retentionMs = -1;
+    return unlimited.with(values);
 }
 
-/// Returns kUnlimited if the setting deletes nothing.
-qint64 retentionLimit(const SettingValues& values, const QString& name) {
-    bool isNumber = false;
-    const qint64 limit = values.value(name).toLongLong(&isNumber);
-    return isNumber && limit >= 0 && policyIncludes(values, u"delete") ? limit : kUnlimited;
+/// Returns `after` with only those retention limits that become stricter.
+CleanupSettings stricterLimits(const CleanupSettings& before, CleanupSettings after) {
+    if (deletesByAge(before) && before.retentionMs <= after.retentionMs)
+        after.retentionMs = -1;
+    if (deletesBySize(before) && before.retentionBytes <= after.retentionBytes)
+        after.retentionBytes = -1;
+    return after;
 }
 
-/// The limits of one topic that become stricter. The others are kUnlimited.
 struct StricterRetention {
     const client::TopicState* topic = nullptr;
-    qint64 ms = kUnlimited;
-    qint64 bytes = kUnlimited; ///< Of each partition.
-    [[nodiscard]] bool any() const { return ms != kUnlimited || bytes != kUnlimited; }
+    CleanupSettings settings; ///< See stricterLimits().
 };
-
-StricterRetention stricterRetention(const client::TopicState& topic, const SettingValues& before,
-                                    const SettingValues& after) {
-    const auto stricter = [&](const QString& name) {
-        const qint64 limit = retentionLimit(after, name);
-        return limit < retentionLimit(before, name) ? limit : kUnlimited;
-    };
-    return {&topic, stricter(u"retention.ms"_s), stricter(u"retention.bytes"_s)};
-}
 
 /// What lies beyond the new limits now.
 struct Excess {
@@ -54,9 +46,10 @@ struct Excess {
     qint64 messages = 0;
     qint64 bytes = 0;
     bool bytesKnown = true;
-    QStringList topics;             ///< Those that have an excess.
-    qint64 firstDueMs = kUnlimited; ///< When the first message that is within the time limit will exceed it.
+    QStringList topics;           ///< Those that have an excess.
+    qint64 firstDueMs = kNeverMs; ///< When the first message that is within the time limit will exceed it.
     QString whyIncomplete;
+    broker::DataClock clock; ///< The lab of a local cluster may have aged the messages.
 
     /// `firstKept` is the first message that is not too old. It has no offset if all are too old.
     void add(const StricterRetention& limits, const PartitionContents& partition,
@@ -70,14 +63,16 @@ struct Excess {
             whyIncomplete = Text::tr("the timestamps could not be read (%1)").arg(firstKept->error->why);
         } else if (firstKept) {
             beyond = firstKept->offset < 0 ? count : std::clamp<qint64>(firstKept->offset - partition.first, 0, count);
-            if (firstKept->timestampMs > 0 && limits.ms < kUnlimited - firstKept->timestampMs)
-                firstDueMs = std::min(firstDueMs, firstKept->timestampMs + limits.ms);
+            if (firstKept->timestampMs > 0)
+                firstDueMs =
+                    std::min<qint64>(firstDueMs, expiresAtMs(limits.settings, clock.aged(firstKept->timestampMs)));
         }
         const double bytesEach = static_cast<double>(partition.bytes) / static_cast<double>(count);
-        if (limits.bytes != kUnlimited && partition.bytes < 0)
+        const auto keptBytes = static_cast<double>(deletedAtLogBytes(limits.settings, 0));
+        if (deletesBySize(limits.settings) && partition.bytes < 0)
             whyIncomplete = Text::tr("no broker reported the size of a partition");
-        else if (partition.bytes > limits.bytes)
-            beyond = std::max(beyond, count - static_cast<qint64>(static_cast<double>(limits.bytes) / bytesEach));
+        else if (static_cast<double>(partition.bytes) > keptBytes)
+            beyond = std::max(beyond, count - static_cast<qint64>(keptBytes / bytesEach));
         if (beyond == 0)
             return;
         messages += beyond;
@@ -93,15 +88,23 @@ Excess measureExcess(operations::Context& context, const QList<StricterRetention
     for (const auto& limits : all)
         topics.append(limits.topic);
     auto contents = contentsOf(context, topics);
+    Excess excess;
+    excess.clock = localcluster::storageOf(context.cluster().key).clock;
 
     // Kafka deletes segments from the oldest on, and stops at the first one that holds a newer message. So only what
     // precedes the first newer message can go, in whatever order the timestamps are.
     QList<client::OffsetQuery> queries;
-    for (const auto& limits : all)
+    for (const auto& limits : all) {
+        if (!deletesByAge(limits.settings))
+            continue;
+        const auto isKept = [&](qint64 timeMs) {
+            return nowMs < expiresAtMs(limits.settings, excess.clock.aged(timeMs));
+        };
+        const qint64 oldestKeptMs = std::min(nowMs, firstTimeWhen(0, nowMs, isKept));
         for (const auto& [id, partition] : std::as_const(contents[limits.topic->name].partitions).asKeyValueRange())
-            if (limits.ms != kUnlimited && partition.messages() > 0)
-                queries.append(
-                    {{limits.topic->name, id}, client::OffsetAt::Timestamp, std::max<qint64>(0, nowMs - limits.ms)});
+            if (partition.messages() > 0)
+                queries.append({{limits.topic->name, id}, client::OffsetAt::Timestamp, oldestKeptMs});
+    }
     QHash<client::TopicPartition, std::optional<client::OffsetResult>> firstKept;
     if (!queries.isEmpty()) {
         const auto admin = context.backend<wire::AdminClient>();
@@ -115,7 +118,6 @@ Excess measureExcess(operations::Context& context, const QList<StricterRetention
             firstKept.insert(answer.partition, answer);
     }
 
-    Excess excess;
     for (const auto& limits : all) {
         auto& held = contents[limits.topic->name];
         if (const Figure messages = held.messages(); !messages.certainty.isExact())
@@ -175,12 +177,12 @@ void describeRetention(operations::Context& context, const QList<StricterRetenti
         sentences.consequences.append(whenRetentionDeletes(context));
         sentences.consequences.append(Text::tr("Kafka deletes whole segments, so a message stays until the rest of its "
                                                "segment is beyond the limit, too."));
-    } else if (excess.firstDueMs != kUnlimited) {
+    } else if (excess.firstDueMs != kNeverMs) {
         constexpr qint64 kMinuteMs = 60'000;
         const qint64 leftMs = std::max<qint64>(0, excess.firstDueMs - nowMs);
         const qint64 roundedMs = leftMs < 5 * kMinuteMs ? leftMs : leftMs - leftMs % kMinuteMs;
         sentences.consequences.append(Text::tr("No message is beyond the new limit now. The first ones reach it in %1, "
-                                               "and are permanently deleted after that.")
+                                               "and can be permanently deleted from then on.")
                                           .arg(format::duration(roundedMs)));
     } else {
         sentences.consequences.append(
@@ -188,30 +190,36 @@ void describeRetention(operations::Context& context, const QList<StricterRetenti
     }
 }
 
+bool turnsCompactionOn(const SettingValues& before, const SettingValues& after) {
+    return CleanupSettings::of(after).compact && !CleanupSettings::of(before).compact;
+}
+
 bool changesCompaction(const SettingValues& before, const SettingValues& after) {
-    if (policyIncludes(before, u"compact") != policyIncludes(after, u"compact"))
+    const bool compacts = CleanupSettings::of(after).compact;
+    if (CleanupSettings::of(before).compact != compacts)
         return true;
     const QStringList timing{u"min.cleanable.dirty.ratio"_s, u"min.compaction.lag.ms"_s, u"max.compaction.lag.ms"_s,
                              u"segment.ms"_s, u"segment.bytes"_s};
-    return policyIncludes(after, u"compact") &&
+    return compacts &&
            std::ranges::any_of(timing, [&](const QString& name) { return before.value(name) != after.value(name); });
 }
 
 void describeCompaction(operations::Context& context, const client::TopicState& topic, const SettingValues& before,
                         const SettingValues& after, CleanupSentences& sentences) {
     const auto estimator = context.backend<CompactionEstimator>();
-    const auto estimate = estimator ? (*estimator)->estimate(topic, before, after) : std::unexpected(estimator.error());
+    const auto estimate = estimator ? (*estimator)->estimate(context.cluster().key, topic, before, after)
+                                    : std::unexpected(estimator.error());
     if (estimate) {
         sentences.losses += estimate->losses;
         sentences.consequences += estimate->consequences;
         sentences.warnings += estimate->warnings;
         sentences.harms += estimate->harms;
         sentences.allHaveKeys = estimate->allHaveKeys;
-    } else if (policyIncludes(after, u"compact") && !policyIncludes(before, u"compact")) {
+    } else if (turnsCompactionOn(before, after)) {
         sentences.losses.append(Text::tr("Compaction will permanently remove all but the newest message of each key. "
                                          "The amount could not be estimated: %1")
                                     .arg(estimate.error().why));
-    } else if (policyIncludes(after, u"compact")) {
+    } else if (CleanupSettings::of(after).compact) {
         sentences.warnings.append(
             Text::tr("What compaction will remove, and when, could not be estimated: %1").arg(estimate.error().why));
     }
@@ -232,23 +240,19 @@ QString unknownDefaultSentence(const QString& name) {
 /// Returns whether the topic may keep less than before.
 bool describeTopicCleanup(operations::Context& context, const client::TopicState& topic, const SettingValues& before,
                           const ChangedSettings& changed, CleanupSentences& sentences) {
-    SettingValues after = before;
-    for (const auto& [name, value] : changed.asKeyValueRange()) {
-        if (value)
-            after.insert(name, *value);
-        else if (removalSettings().contains(name))
+    const SettingValues after = valuesAfter(before, changed);
+    for (const auto& [name, value] : changed.asKeyValueRange())
+        if (!value && removalSettings().contains(name))
             sentences.losses.append(unknownDefaultSentence(name));
-    }
     const QString tiered = QStringLiteral("remote.storage.enable");
     const auto isOn = [](const QString& value) { return value.trimmed().compare(u"true", Qt::CaseInsensitive) == 0; };
     if (isOn(before.value(tiered)) && changed.contains(tiered) && !isOn(changed.value(tiered).value_or(QString())))
         sentences.losses.append(Text::tr("Turning off tiered storage permanently deletes the messages that are only "
                                          "in remote storage. They were not counted."));
-    const auto limits = stricterRetention(topic, before, after);
-    if (limits.any())
-        describeRetention(context, {limits}, false, sentences);
-    else if (!policyIncludes(after, u"delete") &&
-             (changed.contains(u"retention.ms"_s) || changed.contains(u"retention.bytes"_s)))
+    const auto limits = stricterLimits(reportedSettings(before), reportedSettings(after));
+    if (limits.hasRetentionLimit())
+        describeRetention(context, {{&topic, limits}}, false, sentences);
+    else if (!limits.deleteOld && (changed.contains(u"retention.ms"_s) || changed.contains(u"retention.bytes"_s)))
         sentences.consequences.append(
             Text::tr("Retention has no effect, because cleanup.policy does not include delete."));
     const qsizetype lossesToRetention = sentences.losses.size();
@@ -257,13 +261,12 @@ bool describeTopicCleanup(operations::Context& context, const client::TopicState
     if (lossesToRetention > 0 && sentences.losses.size() > lossesToRetention)
         sentences.consequences.append(
             Text::tr("Retention and compaction are counted separately, so a message may be in both figures."));
-    return limits.any();
+    return limits.hasRetentionLimit();
 }
 
 void describeAffectedClients(operations::Context& context, const QString& topic, const SettingValues& before,
                              const ChangedSettings& after, const CleanupSentences& sentences, operations::Plan& plan) {
-    if (!policyIncludes(before, u"compact") &&
-        after.value(u"cleanup.policy"_s).value_or(QString()).contains(u"compact"))
+    if (turnsCompactionOn(before, valuesAfter(before, after)))
         plan.affected.append({operations::Affected::Kind::Producers, Text::tr("Producers"),
                               sentences.allHaveKeys
                                   ? Text::tr("Kafka will refuse messages without a key. So far, every message has one.")
@@ -318,9 +321,10 @@ Result<void> describeInheritedCleanup(operations::Context& context, const client
             before.insert(entry.name, own ? value : current.value(entry.name, value));
             after.insert(entry.name, own ? value : inherited.value(entry.name, before.value(entry.name)));
         }
-        if (const auto limits = stricterRetention(*topic, before, after); limits.any())
-            stricter.append(limits);
-        if (policyIncludes(after, u"compact") && !policyIncludes(before, u"compact"))
+        if (const auto limits = stricterLimits(reportedSettings(before), reportedSettings(after));
+            limits.hasRetentionLimit())
+            stricter.append({topic, limits});
+        if (turnsCompactionOn(before, after))
             newlyCompacted.append(topic->name);
     }
     if (!stricter.isEmpty())
@@ -367,8 +371,9 @@ void describeBrokerCleanup(operations::Context& context, const client::ConfigRes
         inherited.insert(topicName, value);
         mayKeepLess = mayKeepLess || (topicName == u"cleanup.policy"
                                           ? value != current.value(topicName)
-                                          : retentionLimit({{topicName, value}}, topicName) <
-                                                retentionLimit({{topicName, current.value(topicName)}}, topicName));
+                                          : stricterLimits(reportedSettings({{topicName, current.value(topicName)}}),
+                                                           reportedSettings({{topicName, value}}))
+                                                .hasRetentionLimit());
     }
     if (!mayKeepLess)
         return;
@@ -380,9 +385,27 @@ void describeBrokerCleanup(operations::Context& context, const client::ConfigRes
 
 } // namespace
 
+SettingValues valuesAfter(SettingValues before, const ChangedSettings& changed) {
+    for (const auto& [name, value] : changed.asKeyValueRange())
+        if (value)
+            before.insert(name, *value);
+    return before;
+}
+
+QString sizeLimitSentence(const QString& name, const QString& value, qint64 partitions) {
+    const qint64 limit = value.toLongLong();
+    if (!name.endsWith(u"retention.bytes") || limit <= 0 || partitions == 1)
+        return {};
+    if (partitions <= 0 || limit > std::numeric_limits<qint64>::max() / partitions)
+        return Text::tr("%1 limits each partition, not the whole topic.").arg(name);
+    return Text::tr("%1 limits each partition, so the %2 partitions together keep about %3 for each replica.")
+        .arg(name, format::count(partitions), format::bytes(limit * partitions));
+}
+
 QStringList describeCleanup(operations::Context& context, const client::ConfigResource& resource,
                             const SettingValues& before, const ChangedSettings& after, operations::Plan& plan) {
     CleanupSentences sentences;
+    qint64 partitions = 0;
     if (resource.kind == client::ResourceKind::Broker) {
         describeBrokerCleanup(context, resource, before, after, sentences);
     } else if (resource.kind == client::ResourceKind::Topic) {
@@ -392,7 +415,12 @@ QStringList describeCleanup(operations::Context& context, const client::ConfigRe
         else if (describeTopicCleanup(context, *topic, before, after, sentences))
             plan.safety = std::max(plan.safety, operations::Safety::Disruptive);
         describeAffectedClients(context, resource.name, before, after, sentences, plan);
+        partitions = topic ? topic->partitions.size() : 0;
     }
+    if (CleanupSettings::of(valuesAfter(before, after)).deleteOld)
+        for (const auto& [name, value] : after.asKeyValueRange())
+            if (const QString limit = sizeLimitSentence(name, value.value_or(QString()), partitions); !limit.isEmpty())
+                sentences.consequences.prepend(limit);
     if (!sentences.withCopy.isEmpty())
         for (const auto& loss : std::as_const(sentences.losses))
             plan.lossesWithCopy.append(sentences.withCopy.value(loss, loss));

@@ -3,14 +3,15 @@
 
 #include "models/client/kafka_types.h"
 #include "models/operations/change.h"
+#include "models/topics/cleanup_settings.h"
 
 namespace models::topics {
 
-/// Values by the names of settings.
-using SettingValues = QHash<QString, QString>;
-
 /// New values. A default that could not be read has none.
 using ChangedSettings = QHash<QString, std::optional<QString>>;
+
+/// A setting whose new value is unknown keeps its old one.
+SettingValues valuesAfter(SettingValues before, const ChangedSettings& changed);
 
 struct CleanupSentences {
     QStringList losses = {}; ///< About messages that will be removed.
@@ -27,9 +28,13 @@ class CompactionEstimator {
 public:
     virtual ~CompactionEstimator() = default;
     virtual void cancel() = 0;
-    virtual Result<CleanupSentences> estimate(const client::TopicState& topic, const SettingValues& before,
-                                              const SettingValues& after) = 0;
+    virtual Result<CleanupSentences> estimate(const QString& clusterKey, const client::TopicState& topic,
+                                              const SettingValues& before, const SettingValues& after) = 0;
 };
+
+/// Says that a limit such as retention.bytes is for each partition, and what that adds up to if `partitions` is above
+/// zero. It is empty for any other setting.
+QString sizeLimitSentence(const QString& name, const QString& value, qint64 partitions);
 
 /// Adds to the plan what follows when the resource's settings change. The settings of brokers apply to the topics that
 /// inherit them. If messages will be removed, or if that cannot be ruled out, the plan becomes destructive.

@@ -8,6 +8,7 @@
 #include "models/providers/provider_admin_topics.h"
 #include "models/topics/delete_topic.h"
 #include "models/topics/setting_arguments.h"
+#include "models/topics/setting_conflicts.h"
 #include "models/topics/setting_guide.h"
 #include "models/topics/text.h"
 #include "models/topics/topic_plans.h"
@@ -151,6 +152,10 @@ Result<operations::Plan> CreateTopic::plan(operations::Context& context) const {
     operations::Plan plan;
     const auto wanted = TRY(like.isEmpty() ? Result<client::NewTopic>(topic) : shapedLike(like, topic, context));
     const auto decided = TRY(providers::attempting(what, providers::decideTopic(rules, wanted, plan.warnings)));
+    ChangedSettings own;
+    for (const auto& [setting, value] : decided.configs.asKeyValueRange())
+        own.insert(setting, value);
+    TRY(refuseConflicts(what, {}, own));
     if (decided.replicationFactor > metadata.brokers.size())
         return fail(ErrorCode::Invalid, what,
                     Text::tr("%1 replicas need %1 brokers, but the cluster has only %2 running")
@@ -177,6 +182,8 @@ Result<operations::Plan> CreateTopic::plan(operations::Context& context) const {
         plan.lines.append({setting, {}, value, meaning == value ? QString() : meaning});
         if (const QString warning = implausibleValueWarning(setting, value); !warning.isEmpty())
             plan.warnings.append(warning);
+        if (const QString limit = sizeLimitSentence(setting, value, decided.partitions); !limit.isEmpty())
+            plan.consequences.append(limit);
     }
     if (const QString other = topicWithSameMetrics(context, metadata, name); !other.isEmpty())
         plan.warnings.append(

@@ -33,26 +33,12 @@ qint64 retentionOrLargest(const SettingValues& values, const QString& name) {
     return value == -1 ? std::numeric_limits<qint64>::max() : value;
 }
 
-void warnOfTierRules(const SettingValues& after, operations::Plan& plan) {
-    if (after.value(u"cleanup.policy"_s).contains(u"compact"))
-        plan.warnings.append(Text::tr("Kafka refuses this: a topic with tiered storage cannot be compacted."));
-    const bool copies = !isOn(after, u"remote.log.copy.disable"_s);
-    bool keepsAllLocally = true;
-    for (const auto& total : {u"retention.ms"_s, u"retention.bytes"_s}) {
+bool keepsAllLocally(const SettingValues& values) {
+    return std::ranges::all_of(QStringList{u"retention.ms"_s, u"retention.bytes"_s}, [&values](const QString& total) {
         const QString name = u"local."_s + total;
-        const qint64 local = after.contains(name) ? retentionOrLargest(after, name) : kAsTotalRetention;
-        if (local == kAsTotalRetention || !after.contains(total) || local == retentionOrLargest(after, total))
-            continue;
-        keepsAllLocally = false;
-        if (local > retentionOrLargest(after, total))
-            plan.warnings.append(Text::tr("Kafka refuses this: %1 must not exceed %2.").arg(name, total));
-        else if (!copies)
-            plan.warnings.append(
-                Text::tr("Kafka refuses this: without copying, %1 must equal %2 or be -2.").arg(name, total));
-    }
-    if (keepsAllLocally && copies)
-        plan.details.append(Text::tr("Brokers keep every message on their disks as well, until you set "
-                                     "local.retention.ms or local.retention.bytes."));
+        const qint64 local = values.contains(name) ? retentionOrLargest(values, name) : kAsTotalRetention;
+        return local == kAsTotalRetention || !values.contains(total) || local == retentionOrLargest(values, total);
+    });
 }
 
 } // namespace
@@ -105,10 +91,7 @@ Result<operations::Section> tiersSection(operations::Context& context, const cli
 }
 
 void describeTiers(const SettingValues& before, const ChangedSettings& changed, operations::Plan& plan) {
-    SettingValues after = before;
-    for (const auto& [name, value] : changed.asKeyValueRange())
-        if (value)
-            after.insert(name, *value);
+    const SettingValues after = valuesAfter(before, changed);
     const QString enable = tierSettingNames().first();
     const bool was = isOn(before, enable), will = isOn(after, enable);
     const bool touched =
@@ -117,9 +100,10 @@ void describeTiers(const SettingValues& before, const ChangedSettings& changed, 
         plan.undo = {};
         plan.undoText = why;
     };
-    if (will && (touched || changed.contains(u"cleanup.policy"_s) || changed.contains(u"retention.ms"_s) ||
-                 changed.contains(u"retention.bytes"_s)))
-        warnOfTierRules(after, plan);
+    const bool changesRetention = changed.contains(u"retention.ms"_s) || changed.contains(u"retention.bytes"_s);
+    if (will && (touched || changesRetention) && keepsAllLocally(after) && !isOn(after, u"remote.log.copy.disable"_s))
+        plan.details.append(Text::tr("Brokers keep every message on their disks as well, until you set "
+                                     "local.retention.ms or local.retention.bytes."));
     if (will && touched)
         plan.consequences.append(
             Text::tr("Only closed segments are uploaded and then removed locally, so segment.bytes "
@@ -127,10 +111,6 @@ void describeTiers(const SettingValues& before, const ChangedSettings& changed, 
     if (!was && will) {
         plan.consequences.append(Text::tr("The brokers need remote.log.storage.system.enable=true."));
         permanent(Text::tr("Cannot be undone: turning tiered storage off deletes the messages in remote storage."));
-    } else if (was && !will && !isOn(after, u"remote.log.delete.on.disable"_s)) {
-        plan.warnings.append(
-            Text::tr("Kafka refuses this unless remote.log.delete.on.disable is true, which deletes the "
-                     "remote messages. To keep them, set remote.log.copy.disable instead."));
     } else if (was && !will) {
         plan.losses.append(Text::tr("The messages that are only in remote storage will be permanently deleted."));
         plan.safety = operations::Safety::Destructive;

@@ -17,7 +17,7 @@ PlainTable emptyTierTable();
 Result<operations::Section> tiersSection(operations::Context& context, const client::TopicState& topic,
                                          const TopicContents& contents);
 
-/// Adds to the plan what follows for a topic's tiers, and what Kafka will refuse. Call it after the plan has its undo.
+/// Adds to the plan what follows for a topic's tiers. Call it after the plan has its undo.
 void describeTiers(const SettingValues& before, const ChangedSettings& changed, operations::Plan& plan);
 
 } // namespace models::topics

@@ -90,14 +90,14 @@ private slots:
         QVERIFY(client.create("customers", {{"cleanup.policy", "compact"}, {"segment.bytes", "1048576"}, {"min.compaction.lag.ms", "86400000"}, {"min.cleanable.dirty.ratio", "0.1"}}));
         client.write("customers", 0, kMessages);
 
-        CompactionSettings inForce;
-        inForce.compacts = true;
-        inForce.deletes = false;
+        CleanupSettings inForce;
+        inForce.compact = true;
+        inForce.deleteOld = false;
         inForce.segmentBytes = kSegment;
-        inForce.dirtyRatioMin = 0.1;
-        inForce.lagMinMs = 86'400'000;
+        inForce.minCleanableDirtyRatio = 0.1;
+        inForce.minCompactionLagMs = 86'400'000;
         auto wanted = inForce;
-        wanted.lagMinMs = 0;
+        wanted.minCompactionLagMs = 0;
         const auto before = measure(true);
         QCOMPARE(before.partitions.size(), 1);
         QCOMPARE(before.partitions[0].records, kMessages);
@@ -106,13 +106,13 @@ private slots:
         QVERIFY(before.partitions[0].segmentBases.size() >= 3);
         QVERIFY(!before.partitions[0].cleanOffset || *before.partitions[0].cleanOffset == 0);
         const qint64 now = QDateTime::currentMSecsSinceEpoch();
-        const auto asItIs = forecast(before.partitions[0], inForce, inForce, now);
-        QCOMPARE(asItIs.removableBytes, 0.0);
-        QVERIFY(asItIs.when != When::Now);
-        const auto foretold = forecast(before.partitions[0], inForce, wanted, now);
-        QCOMPARE(foretold.when, When::Now);
-        QVERIFY(!foretold.segmentsEstimated);
+        const auto asItIs = forecastCompaction(before.partitions[0], inForce, inForce, now);
+        QCOMPARE(asItIs.removableRecords, 0.0);
+        QVERIFY(!asItIs.next.isNow() && asItIs.holds.minLag);
+        const auto foretold = forecastCompaction(before.partitions[0], inForce, wanted, now);
+        QVERIFY(foretold.next.isNow() && foretold.next.isCertain);
         QVERIFY(foretold.removableRecords > kKeys);
+        const qint64 activeBase = before.partitions[0].segmentBases.last();
 
         QVERIFY(client.set("customers", "min.compaction.lag.ms", "0"));
         TopicSurvey after;
@@ -120,14 +120,15 @@ private slots:
         since.start();
         do
             after = measure(true);
-        while (since.elapsed() < 60'000 && after.partitions.value(0).cleanOffset.value_or(0) < foretold.uncleanable);
+        while (since.elapsed() < 60'000 && after.partitions.value(0).cleanOffset.value_or(0) < activeBase);
         const auto& seen = after.partitions[0];
-        QCOMPARE(seen.cleanOffset, std::optional<qint64>(foretold.uncleanable)); // so far, and not the active segment
+        QCOMPARE(seen.cleanOffset, std::optional<qint64>(activeBase)); // so far, and not the active segment
         QCOMPARE(kMessages - seen.records, qint64(foretold.removableRecords));
         const double freed = before.partitions[0].bytes - seen.bytes;
-        QVERIFY2(std::abs(freed - foretold.removableBytes) < foretold.removableBytes * 0.05,
-                 qPrintable(QStringLiteral("%1 foretold, %2 freed").arg(foretold.removableBytes).arg(freed)));
-        QCOMPARE(forecast(seen, inForce, wanted, now).removableBytes, 0.0); // and not again
+        const double expected = foretold.eventualBytes * foretold.removableRecords / foretold.eventualRecords;
+        QVERIFY2(std::abs(freed - expected) < expected * 0.05,
+                 qPrintable(QStringLiteral("%1 foretold, %2 freed").arg(expected).arg(freed)));
+        QCOMPARE(forecastCompaction(seen, inForce, wanted, now).removableRecords, 0.0); // and not again
     }
 
     void estimatesWithoutTheFiles() {
@@ -136,13 +137,15 @@ private slots:
             QFAIL("needs what the test before left");
         const auto exact = measure(true), estimated = measure(false);
         QVERIFY(!estimated.fromFiles);
-        CompactionSettings settings;
-        settings.compacts = true;
-        settings.deletes = false;
+        CleanupSettings settings;
+        settings.compact = true;
+        settings.deleteOld = false;
         settings.segmentBytes = kSegment;
-        const auto a = forecast(exact.partitions[0], settings, settings, exact.takenMs), b = forecast(estimated.partitions[0], settings, settings, estimated.takenMs);
-        QVERIFY(b.segmentsEstimated && b.cleanEstimated);
-        QVERIFY2(std::abs(a.cleanBytes - b.cleanBytes) < 0.2 * estimated.partitions[0].bytes, qPrintable(QStringLiteral("%1 of %2").arg(b.cleanBytes).arg(a.cleanBytes)));
+        QVERIFY(forecastCompaction(estimated.partitions[0], settings, settings, estimated.takenMs).isEstimated);
+        const auto activeBytes = [&settings](const TopicSurvey& survey) {
+            return segmentsOf(survey.partitions[0], settings).all.last().bytes;
+        };
+        QVERIFY(std::abs(activeBytes(exact) - activeBytes(estimated)) < 0.2 * estimated.partitions[0].bytes);
         QVERIFY(estimated.partitions[0].cleanAtLeast <= *exact.partitions[0].cleanOffset);
         QVERIFY(estimated.partitions[0].cleanAtMost >= *exact.partitions[0].cleanOffset);
     }

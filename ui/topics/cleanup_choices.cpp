@@ -1,6 +1,6 @@
 #include "ui/topics/cleanup_choices.h"
 
-#include "models/compaction/compaction_settings.h"
+#include "models/topics/setting_conflicts.h"
 #include "models/topics/setting_guide.h"
 #include "models/topics/setting_table_model.h"
 #include "ui/shell/pieces.h"
@@ -18,7 +18,7 @@
 namespace ui::topics {
 
 using namespace Qt::StringLiterals;
-using models::compaction::CompactionSettings;
+using models::topics::CleanupSettings;
 using models::topics::settingShown;
 using models::topics::settingValueWithUnit;
 
@@ -42,7 +42,7 @@ CleanupField cleanupField(const QString& setting) {
          {CleanupChoices::tr("Keep old values at least"), {0, 60'000, kOneHourMs, kOneDayMs}}},
         {u"max.compaction.lag.ms"_s,
          {CleanupChoices::tr("Compact within"),
-          {60'000, kOneHourMs, kOneDayMs, 7 * kOneDayMs, models::compaction::kNoLimit}}},
+          {60'000, kOneHourMs, kOneDayMs, 7 * kOneDayMs, models::topics::kNeverMs}}},
         {u"delete.retention.ms"_s,
          {CleanupChoices::tr("Keep tombstones for"), {kOneHourMs, kOneDayMs, 7 * kOneDayMs}}}};
     return fields.value(setting);
@@ -50,10 +50,10 @@ CleanupField cleanupField(const QString& setting) {
 
 /// Kafka takes the two words in any order. A topic may also have neither.
 QString policyIn(const QHash<QString, QString>& values) {
-    const auto settings = CompactionSettings::of(values);
-    return settings.compacts  ? (settings.deletes ? u"compact,delete"_s : u"compact"_s)
-           : settings.deletes ? u"delete"_s
-                              : QString();
+    const auto settings = CleanupSettings::of(values);
+    return settings.compact     ? (settings.deleteOld ? u"compact,delete"_s : u"compact"_s)
+           : settings.deleteOld ? u"delete"_s
+                                : QString();
 }
 
 } // namespace
@@ -147,7 +147,7 @@ void CleanupChoices::choose(const QString& policy) {
         return;
     const bool compacts = policy.contains(u"compact");
     // Edits that the new policy ignores are dropped, so that the plan holds no surprise.
-    for (const auto& name : CompactionSettings::names())
+    for (const auto& name : CleanupSettings::names())
         if (name.startsWith(u"retention.") ? !policy.contains(u"delete") : !compacts && !name.startsWith(u"segment."))
             m_settings->drop(name);
     if (policy == policyIn(inForce))
@@ -155,9 +155,9 @@ void CleanupChoices::choose(const QString& policy) {
     else
         m_settings->stageEdit(u"cleanup.policy"_s, policy);
     // Without a deadline, the active segment stays open for a week, and the log cleaner waits for enough new messages.
-    const auto wanted = CompactionSettings::of(m_settings->values(true));
-    if (m_setsDeadline && compacts && !CompactionSettings::of(inForce).compacts &&
-        wanted.lagMaxMs == models::compaction::kNoLimit && wanted.lagMinMs <= kOneDayMs)
+    const auto wanted = CleanupSettings::of(m_settings->values(true));
+    if (m_setsDeadline && compacts && !CleanupSettings::of(inForce).compact && !wanted.hasCompactionDeadline() &&
+        wanted.minCompactionLagMs <= kOneDayMs)
         m_settings->stageEdit(u"max.compaction.lag.ms"_s, QString::number(kOneDayMs));
     reset();
 }
@@ -216,7 +216,12 @@ QString CleanupChoices::problem() const {
         for (const auto& field : choice.fields)
             if (const QString text = problemOf(field); !text.isEmpty())
                 return text;
-    return {};
+    const auto wanted = m_settings->values(true);
+    models::topics::ChangedSettings changed;
+    for (const auto& edit : m_settings->pendingEdits())
+        changed.insert(edit.name, wanted.contains(edit.name) ? std::optional(wanted.value(edit.name)) : std::nullopt);
+    const QString conflict = models::topics::conflictOf(m_settings->values(false), changed);
+    return conflict.isEmpty() ? QString() : tr("Kafka refuses this: %1.").arg(conflict);
 }
 
 void CleanupChoices::paintEvent(QPaintEvent*) {

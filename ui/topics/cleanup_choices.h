@@ -24,7 +24,7 @@ public:
     void refresh();
     /// Also replaces what was typed.
     void reset();
-    /// Why a field's text is no value, or an empty text.
+    /// Why a field's text is no value, or why Kafka would refuse the edits. Otherwise it is empty.
     [[nodiscard]] QString problem() const;
 
 signals:

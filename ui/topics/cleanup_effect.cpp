@@ -10,7 +10,7 @@
 #include "ui/shell/error_text.h"
 #include "ui/topics/key_example.h"
 #include "ui/widgets/button.h"
-#include "ui/widgets/label.h"
+#include "ui/widgets/doubt.h"
 #include "ui/widgets/many.h"
 #include "ui/widgets/table_delegate.h"
 #include "ui/widgets/table_view.h"
@@ -24,8 +24,8 @@ namespace ui::topics {
 
 using namespace Qt::StringLiterals;
 using models::compaction::CompactionAnalysis;
-using models::compaction::CompactionSettings;
 using models::compaction::kPlanBytesMax;
+using models::topics::CleanupSettings;
 namespace format = models::format;
 
 /// The bytes that stay, out of all.
@@ -81,7 +81,12 @@ CleanupEffect::CleanupEffect(shell::PageContext& context, models::session::Clust
         column->addWidget(label);
         return label;
     };
-    m_headline = addText(theme::Face::Figure, theme::Ink::Primary);
+    m_headline = new widgets::DoubtedLabel(this, theme::Face::Figure);
+    m_earliest = new widgets::DoubtedLabel(this, theme::Face::Medium);
+    for (auto* label : {m_headline, m_earliest}) {
+        label->setWordWrap(true);
+        column->addWidget(label);
+    }
     m_sentences = addText(theme::Face::Text, theme::Ink::Secondary);
     column->addWidget(m_bar = new Bar(this));
     column->addWidget(m_example = makeExample());
@@ -165,8 +170,8 @@ qint64 CleanupEffect::topicBytes() const {
 
 void CleanupEffect::follow(bool wasAskedFor) {
     constexpr qint64 kReadAgainMs = 5000;
-    const auto inForce = CompactionSettings::of(m_settings->values(false));
-    const auto wanted = CompactionSettings::of(m_settings->values(true));
+    const auto inForce = CleanupSettings::of(m_settings->values(false));
+    const auto wanted = CleanupSettings::of(m_settings->values(true));
     const qint64 bytes = topicBytes(); // Sizes arrive a moment after the names.
     const bool isSmall = bytes >= 0 && bytes <= kPlanBytesMax;
     const auto survey = m_analysis->survey();
@@ -177,7 +182,7 @@ void CleanupEffect::follow(bool wasAskedFor) {
     const bool isDue = survey ? m_outdated && isSmall && m_analysis->state() == CompactionAnalysis::State::Ready &&
                                     QDateTime::currentMSecsSinceEpoch() - survey->takenMs >= kReadAgainMs
                               : !m_wasStarted && (wasAskedFor || wanted != inForce ||
-                                                  (isSmall && (inForce.compacts || !m_session->config().production)));
+                                                  (isSmall && (inForce.compact || !m_session->config().production)));
     if (isVisible() && isDue)
         read(kPlanBytesMax);
     m_analysis->ask(inForce, wanted);
@@ -193,20 +198,20 @@ void CleanupEffect::read(qint64 bytesMax) {
     models::compaction::SurveyOptions options;
     options.bytesMax = bytesMax;
     options.keepsExamples = true;
-    if (m_tools.logDirectories)
-        options.local.ofBroker = m_tools.logDirectories();
     const auto topics = m_session->topics();
     if (const auto* topic = topics ? topics->find(m_place.name) : nullptr)
         for (const auto& partition : topic->partitions)
             options.local.leaders.insert(partition.id, partition.leader);
-    m_analysis->measure(m_session->config().client, m_place.name, options);
+    m_analysis->measure(m_session->config().client, m_place.name, options, m_session->key());
 }
 
 void CleanupEffect::showPreview() {
     const auto& preview = m_analysis->preview();
     const auto survey = m_analysis->survey();
-    const auto wanted = CompactionSettings::of(m_settings->values(true));
-    m_headline->setText(preview.headline);
+    const auto wanted = CleanupSettings::of(m_settings->values(true));
+    m_headline->set(preview.headline, preview.doubts.join(u' '));
+    m_earliest->set(preview.earliest, preview.earliestDoubt);
+    m_earliest->setVisible(!preview.earliest.isEmpty());
     m_sentences->setText(preview.sentences.join(u' '));
     m_sentences->setVisible(!preview.sentences.isEmpty());
     m_bar->set(preview.keptBytes, preview.freedBytes);
@@ -214,9 +219,9 @@ void CleanupEffect::showPreview() {
     m_keys->setInk(preview.hasKeyless ? theme::Ink::Warn : theme::Ink::Secondary);
     m_keys->setFace(preview.hasKeyless ? theme::Face::Medium : theme::Face::Small);
     m_keys->setVisible(!preview.keys.isEmpty());
-    m_example->setSource({wanted.compacts ? survey : nullptr,
+    m_example->setSource({wanted.compact ? survey : nullptr,
                           m_tools.masks != nullptr ? m_tools.masks->current() : models::masking::Masks(),
-                          survey && survey->complete() && !survey->hasTransactions && !wanted.deletes});
+                          survey && survey->complete() && !survey->hasTransactions && !wanted.deleteOld});
     showReading();
 }
 
@@ -227,7 +232,7 @@ void CleanupEffect::showReading() {
     const bool isReading = m_analysis->state() == CompactionAnalysis::State::Measuring;
     const bool hasFailed = m_analysis->state() == CompactionAnalysis::State::Failed;
     const bool isPartial = survey && !survey->complete();
-    QStringList sentences = m_analysis->preview().caveats;
+    QStringList sentences;
     if (m_outdated)
         sentences.prepend(tr("Messages have been removed since the topic was read, so this is out of date."));
     if (isReading)
@@ -253,7 +258,7 @@ void CleanupEffect::showReading() {
     m_buttons[m_read]->setVisible(!isReading && (!survey || isPartial || hasFailed || m_outdated));
     m_buttons[m_stop]->setVisible(isReading);
     if (m_compactNow != nullptr) {
-        const bool compacts = CompactionSettings::of(m_settings->values(false)).compacts;
+        const bool compacts = CleanupSettings::of(m_settings->values(false)).compact;
         m_compactNow->setRefusal(!compacts ? tr("Compaction is off")
                                  : !m_settings->pendingEdits().isEmpty()
                                      ? tr("Apply or discard the edited settings first")

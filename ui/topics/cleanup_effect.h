@@ -18,8 +18,9 @@ namespace models::topics {
 class SettingTableModel;
 }
 namespace ui::widgets {
+class DoubtedLabel;
 class PlainLabel;
-}
+} // namespace ui::widgets
 
 namespace ui::topics {
 
@@ -27,8 +28,6 @@ class KeyExample;
 
 struct CleanupTools {
     models::JobRunner* jobs = nullptr;
-    /// The log directories of each broker, if the cluster runs on this computer. They make the times exact.
-    std::function<QMap<int, QStringList>()> logDirectories = {};
     models::masking::ClusterMasks* masks = nullptr;
     /// Set only for a local cluster of Samsa's engine, which can be told to compact a topic now.
     models::changes::ChangeService* labChanges = nullptr;
@@ -67,12 +66,13 @@ private:
     CleanupTools m_tools;
     const models::topics::SettingTableModel* m_settings;
     models::compaction::CompactionAnalysis* m_analysis;
-    widgets::PlainLabel* m_headline = nullptr;
+    widgets::DoubtedLabel* m_headline = nullptr;
+    widgets::DoubtedLabel* m_earliest = nullptr;
     widgets::PlainLabel* m_sentences = nullptr;
     Bar* m_bar = nullptr;
     KeyExample* m_example = nullptr;
     widgets::PlainLabel* m_keys = nullptr;
-    widgets::PlainLabel* m_reading = nullptr; ///< Says what is being read, was not read, or is estimated.
+    widgets::PlainLabel* m_reading = nullptr; ///< Says that the topic is being read, or why it should be.
     shell::Action* m_read = nullptr;
     shell::Action* m_stop = nullptr;
     shell::Action* m_compactNow = nullptr;

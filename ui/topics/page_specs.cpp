@@ -55,15 +55,8 @@ QList<shell::PageSpec> pageSpecs(models::workbench::Services& services) {
     };
     const auto settings =
         shell::clusterPage(services, [&services](shell::PageContext& context, auto* session, QWidget* parent) {
-            const auto logDirectories = [&services, name = models::workbench::Services::localName(session->key())] {
-                QMap<int, QStringList> directories;
-                if (const auto local = services.local.cluster(name))
-                    for (const auto& node : local->nodes)
-                        directories.insert(node.id, node.logDirectories);
-                return directories;
-            };
             auto* changes = services.changes(session->key());
-            CleanupTools tools{&services.jobs, logDirectories, services.masks(session->key())};
+            CleanupTools tools{&services.jobs, services.masks(session->key())};
             if (const auto local = services.local.cluster(models::workbench::Services::localName(session->key()));
                 local && local->engine == u"samsa") {
                 tools.labChanges = changes;

@@ -16,7 +16,7 @@
 namespace ui::topics {
 
 using namespace Qt::StringLiterals;
-using models::compaction::CompactionSettings;
+using models::topics::CleanupSettings;
 
 TopicSettingsPage::TopicSettingsPage(shell::PageContext& context, models::session::ClusterSession* session,
                                      models::changes::ChangeService* changes, CleanupTools tools, QWidget* parent)
@@ -124,7 +124,7 @@ QWidget* TopicSettingsPage::makeButtons() {
 void TopicSettingsPage::switchTopic() {
     m_effect->setTopic(place());
     m_editor->setResource({models::client::ResourceKind::Topic, place().name}, tr("Topic %1.").arg(place().name),
-                          CompactionSettings::names());
+                          CleanupSettings::names());
     m_editor->setEntries(nullptr);
     m_choices->reset();
     m_generation = 0;
@@ -161,8 +161,8 @@ void TopicSettingsPage::showEdits() {
 
 void TopicSettingsPage::showFooter() {
     const int edits = m_editor->pendingEditCount();
-    const bool isOn = CompactionSettings::of(m_editor->model()->values(false)).compacts;
-    const bool willBeOn = CompactionSettings::of(m_editor->model()->values(true)).compacts;
+    const bool isOn = CleanupSettings::of(m_editor->model()->values(false)).compact;
+    const bool willBeOn = CleanupSettings::of(m_editor->model()->values(true)).compact;
     const QString problem = m_choices->problem();
     m_footer->setText(!problem.isEmpty()  ? problem
                       : willBeOn && !isOn ? tr("Compaction is off until you apply this.")

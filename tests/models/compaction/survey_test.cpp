@@ -64,8 +64,6 @@ private slots:
         QCOMPARE(seen.cleanAtLeast, 6);
         QCOMPARE(seen.cleanAtMost, 6);
         QCOMPARE(sum(seen, &Slice::supersededRecords), 2.0);
-        QVERIFY(sum(seen, &Slice::supersededCleanBytes) > 0);
-        QCOMPARE(sum(seen, &Slice::supersededCleanBytes), sum(seen, &Slice::supersededBytes));
     }
 
     void aMarkerIsNoGap() {
@@ -86,7 +84,6 @@ private slots:
         const auto seen = gatherer.finish();
         QCOMPARE(seen.tombstones, 5);
         QCOMPARE(seen.expired, 2);
-        QCOMPARE(seen.deadlines, (QMap<qint64, qint64>{{kNow - 1, 2}, {kNow + 60'000, 1}}));
         QCOMPARE(sum(seen, &Slice::supersededRecords), 0.0); // the one of "a" goes because it is past its deadline, and is counted once
     }
 
@@ -102,12 +99,15 @@ private slots:
 
     void manyBatchesStayFewSlices() {
         PartitionGatherer gatherer(0, 0, 10'000, 100'000, kNow);
+        gatherer.setFiles(0, {0, 4321});
         for (int i = 0; i < 10'000; ++i) {
             EncodedMessages batch({message(i, i % 2 ? "odd" : "even")}, 0);
             QVERIFY(gatherer.take(batch.batch()));
         }
         const auto seen = gatherer.finish();
-        QVERIFY(seen.slices.size() <= kSlicesMax);
+        QVERIFY(seen.slices.size() <= kSlicesMax + 2);
+        QVERIFY(std::ranges::all_of(seen.slices, [](const Slice& slice) { return slice.records <= 16; }));
+        QVERIFY(std::ranges::find(seen.slices, 4321, &Slice::first) != seen.slices.end());
         QCOMPARE(seen.slices.first().first, 0);
         QCOMPARE(seen.slices.last().next, 10'000);
         QCOMPARE(sum(seen, &Slice::supersededRecords), 9'998.0);
@@ -136,21 +136,6 @@ private slots:
         PartitionGatherer gatherer(0, 0, 2, 1000, kNow);
         QVERIFY(!gatherer.take(batch.batch()));
         QCOMPARE(gatherer.finish().records, 1);
-    }
-
-    void deadlinesAreFew() {
-        PartitionGatherer gatherer(0, 0, 1000, 1000, kNow);
-        for (int i = 0; i < 500; ++i) {
-            EncodedMessages batch({message(i, std::to_string(i).c_str(), std::nullopt)}, 0);
-            batch.batch().deleteHorizonMs = kNow + (i * 7919) % 500;
-            QVERIFY(gatherer.take(batch.batch()));
-        }
-        const auto seen = gatherer.finish();
-        QVERIFY(seen.deadlines.size() <= kDeadlinesMax);
-        qint64 all = 0;
-        for (const auto count : seen.deadlines)
-            all += count;
-        QCOMPARE(all, 500);
     }
 };
 

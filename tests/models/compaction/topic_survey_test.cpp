@@ -55,8 +55,8 @@ private slots:
         QCOMPARE(survey->partitions[1].records, 20);
         QCOMPARE(survey->partitions[1].cleanAtLeast, 30);
         QVERIFY(!survey->fromFiles);
-        CompactionSettings compact;
-        compact.compacts = true;
+        CleanupSettings compact;
+        compact.compact = true;
         QTRY_VERIFY_WITH_TIMEOUT(!told.isEmpty(), kWaitMs);
         told.clear();
         study.ask({}, compact);

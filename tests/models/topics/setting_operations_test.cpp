@@ -152,6 +152,30 @@ private slots:
         QVERIFY(!m_rig->plan(u"topic set", {{"topic", m_topic}}));
     }
 
+    void settingsThatContradictEachOtherAreRefused() {
+        QVERIFY(m_rig->apply(set("min.compaction.lag.ms=90d")));
+        const char* shorter = "max.compaction.lag.ms=1d";
+        const auto why = [](const auto& result) { return result ? QString() : result.error().why; };
+        const auto says = u"min.compaction.lag.ms (90 days) must not exceed max.compaction.lag.ms (1 day)"_s;
+        QCOMPARE(why(m_rig->plan(u"topic set", {{"topic", m_topic}, {"setting", shorter}})), says);
+        QCOMPARE(why(m_rig->query(u"topic compaction", {{"topic", m_topic}, {"set", shorter}})), says);
+        QCOMPARE(why(m_rig->plan(u"topic create", {{"name", "copy"}, {"like", m_topic}, {"set", shorter}})), says);
+        QVERIFY(m_rig->apply(set("max.compaction.lag.ms=90d")));
+    }
+
+    void aSizeLimitIsForEachPartition() {
+        const char* limit = "retention.bytes=10GB";
+        const auto creation = m_rig->plan(u"topic create", {{"name", "wide"}, {"partitions", "12"}, {"set", limit}});
+        VERIFY_SAYS(creation->consequences, u"120 GB");
+        QVERIFY(m_rig->apply(*creation));
+        VERIFY_SAYS(m_rig->plan(u"topic set", {{"topic", "wide"}, {"setting", "retention.bytes=1GB"}})->consequences,
+                    u"12 GB");
+        VERIFY_SAYS(
+            m_rig->plan(u"broker set", {{"broker", "all"}, {"setting", "log.retention.bytes=1GB"}})->consequences,
+            u"each partition");
+        QVERIFY(m_rig->run(DeleteTopic{u"wide"_s}));
+    }
+
     void whatOthersChangedIsNotOverwritten() {
         const auto stale = set("retention.ms=3d");
         QVERIFY(m_rig->apply(set("retention.ms=1000")));

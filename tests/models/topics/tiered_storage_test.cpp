@@ -1,5 +1,6 @@
 // What a plan says about the settings of tiered storage. tests/compatibility/ecosystem/applications holds it against
 // Kafka.
+#include "models/topics/setting_conflicts.h"
 #include "models/topics/setting_guide.h"
 #include "models/topics/tiered_storage.h"
 #include "tests/support/test_registry.h"
@@ -25,9 +26,9 @@ private slots:
         row(false, "remote.storage.enable=true local.retention.ms=-2", "keep every message on their disks");
         row(false, "local.retention.ms=5", "no effect");
         row(true, "cleanup.policy=compact", "cannot be compacted");
-        row(true, "retention.ms=500", "local.retention.ms must not exceed retention.ms");
+        row(true, "retention.ms=500", "local.retention.ms (1 s) must not exceed retention.ms (500 ms)");
         row(true, "remote.log.copy.disable=true", "must equal retention.ms");
-        row(true, "remote.storage.enable=false", "Kafka refuses this unless");
+        row(true, "remote.storage.enable=false", "only with remote.log.delete.on.disable=true");
         row(true, "remote.storage.enable=false remote.log.delete.on.disable=true", "permanently deleted", true);
         row(true, "retention.bytes=1000000", "also counts remote storage", true);
         row(true, "retention.ms=99000", "");
@@ -46,9 +47,11 @@ private slots:
         for (const auto& setting : settings.split(u' '))
             changed.insert(setting.section(u'=', 0, 0), setting.section(u'=', 1));
         operations::Plan plan;
-        topics::describeTiers(before, changed, plan);
+        const QString conflict = topics::conflictOf(before, changed);
+        if (conflict.isEmpty())
+            topics::describeTiers(before, changed, plan);
         const QString text =
-            (plan.warnings + plan.details + plan.losses + plan.consequences).join(u' ') + plan.undoText;
+            (plan.warnings + plan.details + plan.losses + plan.consequences).join(u' ') + plan.undoText + conflict;
         QVERIFY2(says.isEmpty() ? text.isEmpty() : text.contains(says), qPrintable(text));
         QCOMPARE(plan.safety == operations::Safety::Destructive, destructive);
     }

@@ -129,7 +129,7 @@ class TopicSettingsPageTest : public QObject {
         showSize(bytes, 1);
         m_changes = std::make_unique<changes::ChangeService>(models::workbench::targetOf(m_session.get()), nullptr);
         m_page = std::make_unique<TopicSettingsPage>(m_context, m_session.get(), m_changes.get(),
-                                                     ui::topics::CleanupTools{&m_jobs, {}, m_masks.get()});
+                                                     ui::topics::CleanupTools{&m_jobs, m_masks.get()});
         m_page->resize(1200, 800);
         m_page->open({QStringLiteral("here"), QStringLiteral("topic-settings"), kTopic, view});
         m_page->show();
@@ -248,6 +248,16 @@ private slots:
         QVERIFY(enabled<QRadioButton>(u"Both"_s)->isChecked());
         m_context.registry.find(u"compaction.discard"_s)->trigger();
         QVERIFY(enabled<QRadioButton>(u"Delete old messages"_s)->isChecked());
+    }
+
+    void settingsThatKafkaRefusesCannotBeReviewed() {
+        show(300'000'000'000);
+        take();
+        QVERIFY2(said().contains(u"at least 1 day (min.compaction.lag.ms)") && said().contains(u"at the earliest"),
+                 qPrintable(said()));
+        enabled<QComboBox>(u"Compact within"_s)->setEditText(u"1 h"_s);
+        QVERIFY2(said().contains(u"must not exceed max.compaction.lag.ms (1 h)"), qPrintable(said()));
+        QVERIFY(!m_context.registry.find(u"compaction.apply"_s)->isEnabled());
     }
 
     void thePreviewFollowsTheChoiceWithOneKey() {

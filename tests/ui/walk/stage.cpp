@@ -207,7 +207,7 @@ void Stage::fill() {
         QList<client::ConfigEntry> entries;
         for (int i = 0; i < 40; ++i) {
             client::ConfigEntry entry;
-            const auto names = compaction::CompactionSettings::names();
+            const auto names = compaction::CleanupSettings::names();
             entry.name = i == 0 ? u"retention.ms"_s : i <= names.size() && names[i - 1] != u"retention.ms"_s ? names[i - 1] : u"a.setting.with.a.rather.long.name.%1"_s.arg(i);
             entry.value = entry.name == u"cleanup.policy"_s ? u"compact"_s : entry.name == u"min.cleanable.dirty.ratio"_s ? u"0.5"_s : entry.name == u"min.compaction.lag.ms"_s ? u"0"_s : entry.name.endsWith(u".bytes"_s) ? u"1073741824"_s : u"604800000"_s;
             entry.isDefault = i > 2;
@@ -385,7 +385,6 @@ void Stage::fillCompaction() {
             slice.newestMs = slice.oldestMs + 3'599'000;
             slice.supersededBytes = i < 20 ? 0 : 7'000'000 + 200'000.0 * (p % 5);
             slice.supersededRecords = slice.supersededBytes / 220;
-            slice.supersededCleanBytes = slice.supersededBytes * 0.6;
             slice.tombstones = 40;
             one.slices.append(slice);
             one.segmentBases.append(slice.first);
@@ -397,7 +396,6 @@ void Stage::fillCompaction() {
         one.tombstones = 1600;
         one.keys = 1'200'000;
         one.repeatedKeys = 312'000;
-        one.deadlines = {{survey.takenMs + 7'200'000, 800}};
         survey.partitions.append(one);
     }
     survey.fromFiles = true;

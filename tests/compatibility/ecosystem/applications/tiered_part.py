@@ -2,6 +2,7 @@
 import json
 import tempfile
 
+from confluent_kafka.admin import AdminClient, AlterConfigOpType, ConfigEntry, ConfigResource
 from rig import cluster, equal, jars, wait
 
 MESSAGES = 3000
@@ -36,11 +37,14 @@ def check(dev):
     def plan(*settings):
         return dev.json("topic", "set", "archive", *settings, "--plan")["plan"]
 
-    # Kafka refuses what the plans say it refuses.
-    for setting in ("remote.storage.enable=false", "cleanup.policy=compact", "remote.log.copy.disable=true",
-                    "local.retention.ms=30d"):
-        assert any("Kafka refuses" in each for each in plan(setting)["warnings"]), setting
-        assert dev.run("topic", "set", "archive", setting, "--yes", "-c", "dev", code=None).returncode != 0, setting
+    # Plans refuse what Kafka refuses.
+    admin = AdminClient({"bootstrap.servers": dev.servers})
+    for name, value in (("remote.storage.enable", "false"), ("cleanup.policy", "compact"),
+                        ("remote.log.copy.disable", "true"), ("local.retention.ms", "2592000000")):
+        assert dev.run("topic", "set", "archive", f"{name}={value}", "--plan", "-c", "dev", code=None).returncode != 0, name
+        topic = ConfigResource("topic", "archive",
+                               incremental_configs=[ConfigEntry(name, value, incremental_operation=AlterConfigOpType.SET)])
+        assert admin.incremental_alter_configs([topic])[topic].exception(), name
     off = plan("remote.storage.enable=false", "remote.log.delete.on.disable=true")
     assert any("remote storage" in each for each in off["losses"]), off
 
