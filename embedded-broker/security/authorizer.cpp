@@ -9,9 +9,16 @@ namespace broker::security {
 
 namespace {
 
+bool comesFrom(const Acl& acl, std::string_view host) {
+    if (acl.host == kWildcard)
+        return true;
+    if (isHostRange(acl.host))
+        return inHostRange(host, acl.host);
+    return host.contains(':') ? acl.host == hostAsKafkaWritesIt(host) : acl.host == host;
+}
+
 bool concerns(const Acl& acl, std::string_view principal, std::string_view host) {
-    return (acl.principal == principal || acl.principal == kAnyUser) &&
-           (acl.host == host || acl.host == kWildcard || (isHostRange(acl.host) && inHostRange(host, acl.host)));
+    return (acl.principal == principal || acl.principal == kAnyUser) && comesFrom(acl, host);
 }
 
 bool includes(const Acl& acl, Operation asked) {

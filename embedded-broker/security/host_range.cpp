@@ -46,6 +46,24 @@ std::optional<Range> parseRange(std::string_view text) {
 
 } // namespace
 
+std::optional<std::string> hostAsKafkaWritesIt(std::string_view address) {
+    const auto parsed = parseAddress(address);
+    if (!parsed)
+        return std::nullopt;
+    const auto& bytes = parsed->bytes;
+    constexpr std::array<unsigned char, 12> kMappedIpv4{0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0xFF, 0xFF};
+    const bool isV6 = parsed->bits == 128;
+    if (!isV6 || std::memcmp(bytes.data(), kMappedIpv4.data(), kMappedIpv4.size()) == 0) {
+        const std::size_t first = isV6 ? kMappedIpv4.size() : 0;
+        return fmt::format("{}.{}.{}.{}", bytes[first], bytes[first + 1], bytes[first + 2], bytes[first + 3]);
+    }
+    std::string text;
+    for (std::size_t i = 0; i < bytes.size(); i += 2)
+        text += fmt::format("{}{:x}", i == 0 ? "" : ":", bytes[i] * 256U + bytes[i + 1]);
+    const auto scope = address.find('%');
+    return scope == std::string_view::npos ? text : text.append(address.substr(scope, address.find(']') - scope));
+}
+
 Result<void> checkHostRange(std::string_view range) {
     if (!parseRange(range))
         return fail(ErrorCode::InvalidArgument,

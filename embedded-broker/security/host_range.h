@@ -1,11 +1,17 @@
 #pragma once
-// Hosts of an ACL that are a whole network: "10.0.0.0/8", "fe80::/10" (since metadata.version 32). Pure.
+// The hosts of ACLs: addresses, and since metadata.version 32 whole networks, such as "10.0.0.0/8". Pure.
 
 #include "embedded-broker/base/error.h"
 
+#include <optional>
+#include <string>
 #include <string_view>
 
 namespace broker::security {
+
+/// The text with which Kafka compares the host of an ACL. Java abbreviates no IPv6 address, so "::1" becomes
+/// "0:0:0:0:0:0:0:1". Returns nothing if `address` is not an IP address.
+[[nodiscard]] std::optional<std::string> hostAsKafkaWritesIt(std::string_view address);
 
 [[nodiscard]] inline bool isHostRange(std::string_view host) {
     return host.find('/') != std::string_view::npos;

@@ -100,6 +100,15 @@ private slots:
         const Rules rules({allow("a", Operation::Read, "t", PatternType::Literal, ResourceType::Topic, "10.0.0.1")});
         QVERIFY(rules.may("a", Operation::Read, "t", "10.0.0.1") && !rules.may("a", Operation::Read, "t", "10.0.0.2"));
     }
+    void anIpv6HostIsComparedAsJavaWritesIt() {
+        const Rules rules(
+            {allow("a", Operation::Read, "t", PatternType::Literal, ResourceType::Topic, "2001:db8:0:0:0:0:0:1"),
+             allow("b", Operation::Read, "t", PatternType::Literal, ResourceType::Topic, "2001:db8::1")});
+        QVERIFY(rules.may("a", Operation::Read, "t", "2001:db8::1"));
+        QVERIFY(!rules.may("b", Operation::Read, "t", "2001:db8::1"));
+        QVERIFY(hostAsKafkaWritesIt("::ffff:10.0.0.1") == "10.0.0.1");
+        QVERIFY(!hostAsKafkaWritesIt("localhost"));
+    }
     /// A DENY for a network that Kafka 4.4 wrote must hold here as well.
     void hostsMayBeNetworks() {
         Acl closed = deny("a", Operation::Read, "t");
