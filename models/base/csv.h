@@ -1,11 +1,30 @@
 #pragma once
-// The one writer of rows for spreadsheets, as CSV (RFC 4180) or with tabs for the clipboard. A spreadsheet runs
-// formulas and converts what looks like a number or a date, even in quotes. So such cells get an apostrophe before
+// The one reader and writer of rows for spreadsheets, as CSV (RFC 4180) or with tabs for the clipboard. A spreadsheet
+// runs formulas and converts what looks like a number or a date, even in quotes. So such cells get an apostrophe before
 // them, which an import removes again. Pure; any thread.
 
+#include <QSet>
 #include <QStringList>
+#include <array>
+#include <string_view>
 
 namespace models {
+
+inline constexpr std::array kTableSeparators{',', ';', '\t', '|'};
+
+struct TableRow {
+    QStringList cells;
+    QSet<qsizetype> indented; ///< The cells that have spaces before their opening quote.
+    bool badQuotes = false;   ///< A quoted cell is not closed, or text follows its closing quote.
+    bool filler = false;      ///< It is blank, or a rule or a fence of Markdown.
+    /// The number of cells that are not blank.
+    [[nodiscard]] qsizetype filled() const;
+    /// Whether a space follows each separator, as in prose.
+    [[nodiscard]] bool spaced() const;
+};
+
+/// Removes the first row from `text`. A quote is special only if nothing but spaces precede it in its cell.
+TableRow takeRow(std::string_view& text, char separator);
 
 struct SpreadsheetCell {
     enum class Kind {

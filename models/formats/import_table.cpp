@@ -21,104 +21,6 @@ using ColumnRole = ImportColumn::Role;
 
 constexpr std::size_t kRowsSeen = 100;
 constexpr std::size_t kTitleRowsMax = 10;
-constexpr char kSeparators[] = {',', ';', '\t', '|'};
-
-/// What Windows' programs write where they do not write UTF-8.
-QString ofWindows(std::string_view bytes) {
-    static constexpr char16_t high[] =
-        u"\u20AC\u0081\u201A\u0192\u201E\u2026\u2020\u2021\u02C6\u2030\u0160\u2039\u0152\u008D\u017D\u008F\u0090\u2018"
-        u"\u2019\u201C\u201D\u2022\u2013\u2014\u02DC\u2122\u0161\u203A\u0153\u009D\u017E\u0178";
-    QString text = QString::fromLatin1(bytes.data(), static_cast<qsizetype>(bytes.size()));
-    for (QChar& c : text)
-        if (c.unicode() >= 0x80 && c.unicode() < 0xA0)
-            c = QChar(high[c.unicode() - 0x80]);
-    return text;
-}
-
-QString cellText(std::string_view bytes) {
-    const QString text = QString::fromUtf8(bytes.data(), static_cast<qsizetype>(bytes.size()));
-    return text.contains(QChar::ReplacementCharacter) && bytes.find("\xEF\xBF\xBD") == std::string_view::npos
-               ? ofWindows(bytes)
-               : text;
-}
-
-bool isBlankCell(QStringView cell) {
-    return cell.trimmed().isEmpty();
-}
-
-/// The characters from `at` on that mean nothing special, either between quotes or outside them.
-std::string_view ordinaryRun(std::string_view text, std::size_t at, bool isQuoted, char separator) {
-    text.remove_prefix(at);
-    if (isQuoted)
-        return text.substr(0, text.find('"'));
-    const auto end =
-        std::ranges::find_if(text, [separator](char c) { return c == separator || c == '\r' || c == '\n'; });
-    return {text.begin(), end};
-}
-
-struct TableRow {
-    QStringList cells;
-    QSet<qsizetype> indented; ///< The cells that have spaces before their opening quote.
-    bool badQuotes = false;   ///< a quoted cell is not closed, or text follows its closing quote
-    bool filler = false;      ///< it is blank, or a rule or a fence of Markdown
-    [[nodiscard]] qsizetype filled() const {
-        return std::ranges::count_if(cells, [](const QString& cell) { return !isBlankCell(cell); });
-    }
-    /// Whether a space follows each separator, as in prose.
-    [[nodiscard]] bool spaced() const {
-        for (qsizetype i = 1; i < cells.size(); ++i)
-            if (!cells[i].startsWith(u' ') && !indented.contains(i) && (i == 1 || !cells[i].isEmpty()))
-                return false;
-        return cells.size() > 1;
-    }
-};
-
-/// Removes the first row from `text`. A quote is special only if nothing but spaces precede it in its cell, as in
-/// ImportUnits.
-TableRow takeRow(std::string_view& text, char separator) {
-    TableRow row;
-    constexpr qsizetype kUsualCellsMax = 16;
-    row.cells.reserve(kUsualCellsMax);
-    std::string cell;
-    enum { Start, Plain, Quoted, Closed } state = Start;
-    std::size_t i = 0;
-    for (; i < text.size() && (state == Quoted || text[i] != '\n'); ++i) {
-        const char c = text[i];
-        const char next = i + 1 < text.size() ? text[i + 1] : '\n';
-        if (state == Quoted) {
-            if (c == '"' && next != '"')
-                state = Closed;
-            else
-                cell += c == '"' ? text[++i] : c;
-        } else if (c == separator) {
-            row.cells.append(cellText(cell));
-            cell.clear();
-            state = Start;
-        } else if (state == Closed) {
-            row.badQuotes = row.badQuotes || (c != ' ' && c != '\r');
-        } else if (state == Start && c == '"') {
-            if (!std::exchange(cell, {}).empty())
-                row.indented.insert(row.cells.size());
-            state = Quoted;
-        } else if (c != '\r' || next != '\n') {
-            cell += c;
-            state = state == Start && c == ' ' ? Start : Plain;
-        }
-        if (state == Plain || state == Quoted) {
-            const auto run = ordinaryRun(text, i + 1, state == Quoted, separator);
-            cell += run;
-            i += run.size();
-        }
-    }
-    row.cells.append(cellText(cell));
-    row.badQuotes = row.badQuotes || state == Quoted;
-    const auto line = withoutBlanks(text.substr(0, i));
-    const bool rule = separator == '|' && line.find("--") != std::string_view::npos &&
-                      line.find_first_not_of("-|+: ") == std::string_view::npos;
-    row.filler = std::ranges::all_of(row.cells, isBlankCell) || rule || line.starts_with("```");
-    text.remove_prefix(std::min(i + 1, text.size()));
-    return row;
-}
 
 ColumnRole roleOfColumn(const QString& column) {
     static const auto roles = [] {
@@ -292,7 +194,7 @@ bool provesHeader(const std::vector<TableRow>& rows, std::size_t index, bool nam
 
 /// A file that is named as a table, but in which no separator divides the rows.
 Detection singleColumn(std::string_view seen, const ImportOptions& options) {
-    for (const char separator : kSeparators) {
+    for (const char separator : kTableSeparators) {
         const auto rows = firstRows(seen, separator);
         const auto first = std::ranges::find(rows, false, &TableRow::filler);
         if (first == rows.end() ||
@@ -444,7 +346,7 @@ MessageRead messageOfCells(const QStringList& cells, const QList<ImportColumn>& 
 std::optional<Detection> detectTable(std::string_view seen, bool named, const ImportOptions& options) {
     const bool valuesOnly = options.valuesOnly;
     std::optional<TableCandidate> best;
-    for (const char separator : kSeparators)
+    for (const char separator : kTableSeparators)
         if (auto found = tableCandidate(seen, separator); found && (!best || found->rank() > best->rank()))
             best = std::move(found);
     if (!best)
