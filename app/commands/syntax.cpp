@@ -211,7 +211,7 @@ Syntax syntaxOf(const models::operations::Operation& operation) {
         for (qsizetype i = operation.parameters.size(); i < syntax.options.size(); ++i)
             syntax.options[i].isBuiltIn = true;
     }
-    if (operation.id == kExportOperation || operation.id == u"group export")
+    if (operation.id == kExportOperation || operation.id == u"group export" || operation.id == u"acl export")
         syntax.add("-o,--output FILE", "Write to this file instead of standard output.").isBuiltIn = true;
     if (operation.id == u"state plan") {
         auto& output = syntax.add("-o,--output FILE", "Save the plan in this file, for state apply --saved.");

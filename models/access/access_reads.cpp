@@ -1,6 +1,7 @@
 #include "models/access/access_reads.h"
 
 #include "models/access/names.h"
+#include "models/access/text.h"
 #include "models/providers/provider_admin.h"
 #include "models/wire/access_client.h"
 #include "models/wire/admin_client.h"
@@ -22,6 +23,14 @@ Result<QList<client::ScramUser>> readUsers(operations::Context& context) {
     auto* client = TRY(accessClient(context));
     providers::providerOf(context);
     return client->scramUsers(kAccessTimeout);
+}
+
+bool hasNoAuthorizer(const Result<QList<client::AclRule>>& rules) {
+    return !rules && rules.error().kafkaCode == wire::kSecurityDisabled;
+}
+
+QString noAuthorizerNote() {
+    return Text::tr("The cluster has no authorizer, so everyone may do everything.");
 }
 
 QString loginUser(const operations::Context& context) {

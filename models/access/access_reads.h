@@ -18,6 +18,9 @@ inline constexpr std::chrono::seconds kAccessTimeout(5);
 Result<wire::AccessClient*> accessClient(const operations::Context& context);
 Result<QList<client::AclRule>> readAcls(operations::Context& context, const QList<client::AclRule>& named = {});
 Result<QList<client::ScramUser>> readUsers(operations::Context& context);
+/// Whether readAcls() failed because the cluster has no authorizer.
+bool hasNoAuthorizer(const Result<QList<client::AclRule>>& rules);
+QString noAuthorizerNote();
 /// The SASL user of the connection. Empty if it logs in with a certificate, or not at all.
 QString loginUser(const operations::Context& context);
 /// False for everyone, for the anonymous user, for the name in a certificate, and for principals that are not users.

@@ -1,5 +1,6 @@
 #include "models/access/access_service.h"
 
+#include "models/access/broker_security.h"
 #include "models/base/task.h"
 #include "models/providers/provider_admin.h"
 #include "models/wire/access_client.h"
@@ -29,7 +30,16 @@ AccessResults readAccess(const client::ClientConfig& config, const std::stop_tok
     const auto client = admin ? std::shared_ptr<wire::AccessClient>(admin, &admin->access())
                               : std::make_shared<wire::AccessClient>(config);
     const std::stop_callback onStop(stop, [&] { admin ? admin->cancel() : client->cancel(); });
-    return {client->acls(kAnswerTimeout), client->scramUsers(kAnswerTimeout)};
+    AccessResults results{client->acls(kAnswerTimeout), client->scramUsers(kAnswerTimeout)};
+    if (results.rules && hasSubnets(*results.rules)) {
+        const auto asked = admin ? admin : providers::openAdmin(config);
+        const std::stop_callback cancelAsked(stop, [&asked] { asked->cancel(); });
+        if (const auto honors = readHonorsSubnets(*asked, *results.rules))
+            results.honorsSubnets = *honors;
+        else
+            results.rules = std::unexpected(honors.error());
+    }
+    return results;
 }
 
 } // namespace
@@ -122,6 +132,8 @@ void AccessService::take(const AccessResults& answers) {
     };
     takePart(answers.rules, next.rules, m_rules, QStringLiteral("rules"));
     takePart(answers.users, next.users, m_users, QStringLiteral("users"));
+    if (answers.rules)
+        next.honorsSubnets = answers.honorsSubnets;
     if (answers.rules || answers.users || m_snapshot.data)
         m_snapshot.data = std::make_shared<const AccessSnapshot>(std::move(next));
     ++m_snapshot.generation;

@@ -20,12 +20,14 @@ namespace models::access {
 struct AccessSnapshot {
     QList<client::AclRule> rules; ///< sorted
     QList<client::ScramUser> users; ///< by name
+    bool honorsSubnets = false;
 };
 
 /// Of one round. What was refused brings its own reason: who may not see the users may see the rules.
 struct AccessResults {
     Result<QList<client::AclRule>> rules;
     Result<QList<client::ScramUser>> users;
+    bool honorsSubnets = false;
 };
 
 /// How far the rules (or the users) are known.

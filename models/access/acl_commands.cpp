@@ -1,12 +1,10 @@
 // How a change of ACLs is written down: as JSON, and as the commands `acl add` and `acl remove`.
 #include "models/access/access_reads.h"
-#include "models/access/acl_doubts.h"
+#include "models/access/acl_admission.h"
 #include "models/access/acl_options.h"
 #include "models/access/alter_acls.h"
 #include "models/access/presets.h"
 #include "models/access/text.h"
-#include "models/base/names.h"
-#include "models/providers/provider_admin.h"
 #include "models/providers/provider_admin_acls.h"
 
 #include <QJsonArray>
@@ -61,7 +59,7 @@ QList<providers::SimpleAcl> simpleAclsInJson(const QJsonValue& json) {
 
 /// In the order of Preset.
 QStringList presetNames() {
-    return {u"producer"_s, u"transactional-producer"_s, u"consumer"_s, u"admin"_s};
+    return {u"producer"_s, u"transactional-producer"_s, u"consumer"_s, u"admin"_s, u"streams"_s};
 }
 
 std::unexpected<Error> badAclArguments(const QString& why) {
@@ -88,6 +86,11 @@ Result<QList<AclRule>> presetRules(const operations::Arguments& arguments) {
     request.principal = base.principal;
     request.host = base.host;
     request.idempotentCluster = arguments.flag(u"idempotent"_s);
+    request.applicationId = arguments.text(u"application-id"_s);
+    for (const auto& topic : arguments.texts(u"output-topic"_s))
+        request.outputTopics.append({topic, base.pattern});
+    if (request.preset == Preset::Streams && request.applicationId.isEmpty())
+        return badAclArguments(Text::tr("the preset %1 needs --%2").arg(name, u"application-id"_s));
     QList<AclResource> needed;
     if (request.preset != Preset::Admin)
         needed << AclResource::Topic;
@@ -154,23 +157,56 @@ Result<QList<providers::SimpleAcl>> grantedAcls(const operations::Arguments& arg
     return acls;
 }
 
-Result<operations::Change> makeAddAcls(const operations::Arguments& arguments, operations::Context& context) {
+Result<void> checkPresetOptions(const operations::Arguments& arguments) {
+    const QString preset = arguments.text(u"preset"_s);
+    const bool isStreams = preset == u"streams";
+    if (arguments.flag(u"idempotent"_s) && !preset.endsWith(u"producer") && !isStreams)
+        return badAclArguments(Text::tr("--idempotent belongs to the presets for producers"));
+    for (const auto& option : {u"application-id"_s, u"output-topic"_s})
+        if (arguments.has(option) && !isStreams)
+            return badAclArguments(Text::tr("--%1 belongs to the preset streams").arg(option));
+    return {};
+}
+
+Result<operations::Change> makeAddAcls(const operations::Arguments& arguments, operations::Context&) {
     if (arguments.has(u"grant"_s))
         return AlterAcls{{}, {}, TRY(grantedAcls(arguments))};
-    const auto rules = TRY(arguments.has(u"preset"_s) ? presetRules(arguments) : namedRules(arguments));
-    for (const auto& rule : rules) {
-        TRY(checkOperation(rule.operation, rule.resource));
-        if (rule.pattern == AclPattern::Prefixed && rule.name == kWildcard)
-            return badAclArguments(Text::tr(
-                "The prefix * matches only names that start with a star. To match all names, use the exact name *."));
-        // Providers read * and ? as wildcards.
-        if (const QString doubt = topicNameDoubt(rule);
-            !doubt.isEmpty() && (providers::providerOf(context).name().isEmpty() || !hasWildcards(rule.name)))
-            return badAclArguments(doubt);
+    TRY(checkPresetOptions(arguments));
+    return AlterAcls{TRY(arguments.has(u"preset"_s) ? presetRules(arguments) : namedRules(arguments)), {}};
+}
+
+/// The ACL as it was typed if the cluster has that one, and otherwise as `acl add` would have stored it.
+AclRule asStored(const AclRule& typed, const QList<AclRule>& stored) {
+    const auto hasTarget = [&typed](const AclRule& rule) {
+        return rule.principal == typed.principal && rule.resource == typed.resource && rule.name == typed.name &&
+               (typed.host == kWildcard || rule.host == typed.host);
+    };
+    return std::ranges::any_of(stored, hasTarget) ? typed : admitted(typed, {}).value_or(typed);
+}
+
+/// The same for the principal's ACLs on one resource, or on all if `resource` has no name, whatever their operation.
+QList<AclRule> storedOn(const NamedResource& resource, const operations::Arguments& arguments, QList<AclRule> stored) {
+    AclRule wanted = templateIn(arguments);
+    const bool onAny = resource.name.isEmpty();
+    if (!onAny) {
+        wanted.resource = resource.type;
+        wanted.name = resource.name;
+        wanted.operation = AclOperation::All;
+        wanted = asStored(wanted, stored);
+    } else if (std::ranges::count(stored, wanted.principal, &AclRule::principal) == 0) {
+        wanted.principal = clientPrincipal(wanted.principal);
     }
-    if (arguments.flag(u"idempotent"_s) && !arguments.text(u"preset"_s).endsWith(u"producer"))
-        return badAclArguments(Text::tr("--idempotent belongs to the presets for producers"));
-    return AlterAcls{rules, {}};
+    stored.removeIf([&](const AclRule& rule) {
+        const bool onResource = onAny ? wanted.pattern != AclPattern::Prefixed || rule.pattern == wanted.pattern
+                                      : rule.resource == wanted.resource && rule.name == wanted.name &&
+                                            (rule.pattern == wanted.pattern || rule.resource == AclResource::Cluster);
+        // An ACL that denies goes only if it is asked for, or with all others: removing it may grant access.
+        const bool permission =
+            rule.permission == wanted.permission || (onAny && wanted.permission == AclPermission::Allow);
+        return rule.principal != wanted.principal || !onResource || !permission ||
+               (arguments.has(u"host"_s) && rule.host != wanted.host);
+    });
+    return stored;
 }
 
 /// An ACL may have been stored with a list of topics as its name. Then that list means this ACL, not its parts.
@@ -199,32 +235,24 @@ Result<operations::Change> makeRemoveAcls(const operations::Arguments& given, op
     const auto arguments = TRY(withStoredLists(given, context));
     if (arguments.has(u"grant"_s))
         return AlterAcls{{}, {}, {}, TRY(grantedAcls(arguments))};
-    if (arguments.has(u"operation"_s) && !arguments.has(u"preset"_s))
-        return AlterAcls{{}, TRY(namedRules(arguments))};
+    TRY(checkPresetOptions(arguments));
     const AclRule base = templateIn(arguments);
     const auto resources = resourcesIn(arguments);
-    QList<AclRule> preset;
-    if (arguments.has(u"preset"_s))
-        preset = TRY(presetRules(arguments));
-    else if (resources.isEmpty() != arguments.flag(u"all"_s))
+    const bool isPreset = arguments.has(u"preset"_s);
+    const bool isExact = isPreset || arguments.has(u"operation"_s);
+    if (!isExact && resources.isEmpty() != arguments.flag(u"all"_s))
         return badAclArguments(Text::tr("either name a resource, such as --topic orders, or use --all"));
-    const auto matches = [&](const AclRule& rule) {
-        if (!preset.isEmpty())
-            return preset.contains(rule);
-        const bool onResource = std::ranges::any_of(resources, [&](const NamedResource& each) {
-            return each.type == rule.resource && each.name == rule.name &&
-                   (rule.pattern == base.pattern || each.type == AclResource::Cluster);
-        });
-        const bool onAny =
-            resources.isEmpty() && (base.pattern != AclPattern::Prefixed || rule.pattern == base.pattern);
-        // An ACL that denies goes only if it is asked for, or with all others: removing it may grant access.
-        const bool permission =
-            rule.permission == base.permission || (onAny && base.permission == AclPermission::Allow);
-        return rule.principal == base.principal && (onResource || onAny) && permission &&
-               (!arguments.has(u"host"_s) || rule.host == base.host);
-    };
-    auto rules = TRY(readAcls(context, {base}));
-    rules.removeIf([&matches](const AclRule& rule) { return !matches(rule); });
+    QList<AclRule> rules;
+    if (isExact)
+        rules = TRY(isPreset ? presetRules(arguments) : namedRules(arguments));
+    const auto stored = TRY(readAcls(context, {base}));
+    for (auto& rule : rules)
+        rule = asStored(rule, stored);
+    if (isPreset)
+        rules.removeIf([&stored](const AclRule& rule) { return !stored.contains(rule); });
+    if (!isExact)
+        for (const auto& resource : resources.isEmpty() ? QList{NamedResource()} : resources)
+            rules += storedOn(resource, arguments, stored);
     if (rules.isEmpty())
         return fail(ErrorCode::NotFound, Text::tr("ACLs"), Text::tr("%1 has no such ACL").arg(shown(base.principal)));
     return AlterAcls{{}, rules};
@@ -247,7 +275,7 @@ QJsonObject AlterAcls::toJson() const {
 
 Result<AlterAcls> AlterAcls::fromJson(const QJsonObject& json) {
     return AlterAcls{rulesInJson(json[u"add"]), rulesInJson(json[u"remove"]), simpleAclsInJson(json[u"addSimple"]),
-                     simpleAclsInJson(json[u"removeSimple"])};
+                     simpleAclsInJson(json[u"removeSimple"]), true};
 }
 
 QList<QStringList> AlterAcls::commands() const {
@@ -284,27 +312,37 @@ void declareAclCommands(operations::Registry& registry) {
     using operations::Parameter;
     QList<Parameter> parameters{
         principalParameter(Text::tr("Whose ACLs: alice, User:alice, or User:* for everyone."), true)};
-    parameters << resourceParameters(true)
-               << Parameter{.name = u"prefixed"_s,
-                            .type = Parameter::Type::Flag,
-                            .help = Text::tr("The names are prefixes. Without this, the name * stands for all.")}
-               << operationParameter(Text::tr("The operation on each of the resources."))
-               << Parameter{.name = u"preset"_s,
-                            .help = Text::tr("The ACLs that this kind of client needs, instead of --operation."),
-                            .choices = presetNames()}
-               << Parameter{.name = u"idempotent"_s,
-                            .type = Parameter::Type::Flag,
-                            .help = Text::tr(
-                                "With a producer's preset: include IdempotentWrite, which Kafka before 2.8 asks for.")}
-               << Parameter{.name = u"deny"_s,
-                            .type = Parameter::Type::Flag,
-                            .help = Text::tr("The ACLs deny instead of allowing.")}
-               << Parameter{.name = u"host"_s, .help = Text::tr("The ACLs apply only to clients at this IP address.")}
-               << Parameter{.name = u"grant"_s,
-                            .help = Text::tr("On Aiven and OVHcloud: the provider's own ACL with this permission on "
-                                             "--topic, instead of --operation. It also covers all groups or "
-                                             "transactional IDs."),
-                            .choices = providers::simplePermissions()};
+    parameters
+        << resourceParameters(true)
+        << Parameter{.name = u"prefixed"_s,
+                     .type = Parameter::Type::Flag,
+                     .help =
+                         Text::tr("All names are prefixes. Without this, orders-* is a prefix, and * stands for all.")}
+        << operationParameter(Text::tr("The operation on each of the resources."))
+        << Parameter{.name = u"preset"_s,
+                     .help = Text::tr("The ACLs that this kind of client needs, instead of --operation."),
+                     .choices = presetNames()}
+        << Parameter{.name = u"application-id"_s,
+                     .help = Text::tr("With the preset streams: the application.id. The application reads --topic.")}
+        << Parameter{.name = u"output-topic"_s,
+                     .help = Text::tr("With the preset streams: a topic to which the application writes."),
+                     .repeated = true,
+                     .completion = Parameter::Names::Topics}
+        << Parameter{.name = u"idempotent"_s,
+                     .type = Parameter::Type::Flag,
+                     .help = Text::tr(
+                         "With a producer's preset: include IdempotentWrite, which Kafka before 2.8 asks for.")}
+        << Parameter{.name = u"deny"_s,
+                     .type = Parameter::Type::Flag,
+                     .help = Text::tr("The ACLs deny instead of allowing.")}
+        << Parameter{.name = u"host"_s,
+                     .help = Text::tr(
+                         "The ACLs apply only to clients at this IP address or, from Kafka 4.4 on, in this subnet.")}
+        << Parameter{.name = u"grant"_s,
+                     .help = Text::tr("On Aiven and OVHcloud: the provider's own ACL with this permission on "
+                                      "--topic, instead of --operation. It also covers all groups or "
+                                      "transactional IDs."),
+                     .choices = providers::simplePermissions()};
     registry.addChange<AlterAcls>();
     registry.add({
         .id = u"acl add"_s,
@@ -312,7 +350,9 @@ void declareAclCommands(operations::Registry& registry) {
         .parameters = parameters,
         .examples = {{u"alice"_s, u"--preset"_s, u"consumer"_s, u"--topic"_s, u"payments"_s, u"--group"_s,
                       u"billing"_s},
-                     {u"User:shop"_s, u"--topic"_s, u"orders."_s, u"--prefixed"_s, u"--operation"_s, u"Write"_s}},
+                     {u"User:shop"_s, u"--topic"_s, u"orders."_s, u"--prefixed"_s, u"--operation"_s, u"Write"_s},
+                     {u"totals"_s, u"--preset"_s, u"streams"_s, u"--application-id"_s, u"totals"_s, u"--topic"_s,
+                      u"orders"_s, u"--output-topic"_s, u"sales"_s}},
         .change = makeAddAcls,
     });
     parameters << Parameter{.name = u"all"_s,

@@ -1,12 +1,9 @@
 #pragma once
-// ACLs that Kafka accepts, but that rarely do what their author meant. The functions are pure.
+// A consumer needs its group as well as its topic. The functions are pure.
 
 #include "models/access/evaluator.h"
 
 namespace models::access {
-
-/// A warning if no topic can have the ACL's name or prefix. Otherwise it is empty.
-QString topicNameDoubt(const client::AclRule& rule);
 
 /// The groups that ACLs let the principal join, as resourceText() words them.
 QStringList groupsOpenTo(const Evaluator& evaluator, const QString& principal);

@@ -77,15 +77,4 @@ QList<AclOperation> operationsIn(const operations::Arguments& arguments) {
     return given;
 }
 
-Result<void> checkOperation(AclOperation operation, AclResource type) {
-    if (operation == AclOperation::All || operationsOf(type).contains(operation))
-        return {};
-    QStringList names;
-    for (const auto each : operationsOf(type))
-        names.append(nameOf(each));
-    return fail(
-        ErrorCode::Invalid, Text::tr("ACLs"),
-        Text::tr("%1 does not apply to a %2, which has %3").arg(nameOf(operation), nameOf(type), names.join(u", "_s)));
-}
-
 } // namespace models::access

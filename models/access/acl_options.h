@@ -20,7 +20,5 @@ QList<NamedResource> resourcesIn(const operations::Arguments& arguments);
 operations::Parameter principalParameter(const QString& help, bool required);
 operations::Parameter operationParameter(const QString& help);
 QList<client::AclOperation> operationsIn(const operations::Arguments& arguments);
-/// Invalid if the operation means nothing for this type of resource.
-Result<void> checkOperation(client::AclOperation operation, client::AclResource type);
 
 } // namespace models::access

@@ -1,22 +1,18 @@
 #include "models/access/alter_acls.h"
 
 #include "models/access/access_reads.h"
-#include "models/access/acl_doubts.h"
+#include "models/access/acl_consequences.h"
 #include "models/access/broker_security.h"
-#include "models/access/effects.h"
 #include "models/access/text.h"
 #include "models/base/format.h"
 #include "models/base/language.h"
-#include "models/base/names.h"
 #include "models/base/refusal.h"
-#include "models/changes/cluster_reads.h"
-#include "models/operations/harm.h"
 #include "models/operations/shell_text.h"
 #include "models/providers/provider_admin_acls.h"
 #include "models/wire/access_client.h"
-#include "models/wire/admin_client.h"
 
 #include <algorithm>
+#include <set>
 
 namespace models::access {
 
@@ -29,8 +25,6 @@ using client::AclRule;
 using operations::Plan;
 
 namespace {
-
-constexpr int kSentencesMax = 6;
 
 /// Each line of the plan covers the ACLs of one principal on one pattern.
 QString subjectOf(const AclRule& rule) {
@@ -59,29 +53,21 @@ QString grants(const QList<AclRule>& rules) {
     return parts.join(u"; "_s);
 }
 
-QString badRule(const AclRule& rule) {
-    const auto colon = rule.principal.indexOf(u':');
-    if (colon <= 0 || colon + 1 == rule.principal.size())
-        return Text::tr("a principal is a type and a name: User:alice");
-    if (rule.name.isEmpty())
-        return Text::tr("an ACL needs a resource name, or * for all");
-    if (rule.resource == AclResource::Cluster && rule.name != kClusterName)
-        return Text::tr("the cluster resource is named %1").arg(kClusterName);
-    if (rule.host.trimmed().isEmpty())
-        return Text::tr("an ACL needs a host, or * for all");
-    return {};
-}
-
-/// Whatever cannot be listed is left out. The ACLs are then judged by the names that they contain.
-KnownNames knownNames(operations::Context& context, wire::AdminClient& admin) {
-    KnownNames known;
-    for (const auto& topic : changes::metadataOf(context).value_or(client::ClusterMetadata()).topics)
-        known.topics.append(topic.name);
-    for (const auto& group : admin.groups().value_or(QList<client::GroupListing>()))
-        known.groups.append(group.id);
-    for (const auto& user : readUsers(context).value_or(QList<client::ScramUser>()))
-        known.principals.append(u"User:"_s + user.name);
-    return known;
+/// Returns the change with its new ACLs as Kafka has to store them, and adds what was corrected to the plan.
+Result<AlterAcls> withAdmittedAcls(AlterAcls change, operations::Context& context, Plan& plan) {
+    if (change.restores || change.add.isEmpty())
+        return change;
+    const AclDialect dialect = TRY(readAclDialect(context, change.add));
+    for (auto& rule : change.add) {
+        const AclRule written = rule;
+        rule = TRY(admitted(written, dialect));
+        plan.warnings += correctionsOf(written, rule);
+    }
+    plan.warnings.removeDuplicates();
+    // An edit whose correction is the old ACL must not delete it.
+    const std::set<AclRule> added(change.add.begin(), change.add.end());
+    change.remove.removeIf([&added](const AclRule& rule) { return added.contains(rule); });
+    return change;
 }
 
 QStringList principalsOf(const AlterAcls& change) {
@@ -166,89 +152,6 @@ QString titleOf(const AlterAcls& change) {
     return Text::tr("Edit ACL of %1").arg(whom);
 }
 
-/// Where the brokers allow everyone if no ACL is found, the first ACL for a resource shuts out all others.
-void noteFirstRules(const AlterAcls& change, const QList<AclRule>& before, const KnownNames& known,
-                    operations::Context& context, Plan& plan) {
-    const Evaluator old(before);
-    QStringList first;
-    for (const auto& rule : change.add) {
-        const bool isPattern = rule.pattern != AclPattern::Literal || isWildcard(rule);
-        const QStringList names = !isPattern                            ? QStringList{rule.name}
-                                  : rule.resource == AclResource::Topic ? known.topics
-                                  : rule.resource == AclResource::Group ? known.groups
-                                                                        : QStringList();
-        if (topicNameDoubt(rule).isEmpty() && std::ranges::any_of(names, [&](const QString& name) {
-                return covers(rule, rule.resource, name) && old.nothingWritten(rule.resource, name);
-            }))
-            first.append(resourceText(rule));
-    }
-    first.removeDuplicates();
-    if (first.isEmpty())
-        return;
-    const auto allowsEveryone = readBrokerSecurity(context).allowsEveryone;
-    const QString resources = changes::someOf(first);
-    if (!allowsEveryone) {
-        plan.warnings.append(Text::tr("This is the first ACL for %1. If the brokers run with "
-                                      "allow.everyone.if.no.acl.found=true, everyone else loses access.")
-                                 .arg(resources));
-    } else if (*allowsEveryone) {
-        plan.warnings.append(Text::tr("This is the first ACL for %1. The brokers allow everyone only where no ACL "
-                                      "exists, so everyone else loses access, except super users.")
-                                 .arg(resources));
-        plan.affected.append({operations::Affected::Kind::Clients, Text::tr("All other clients"),
-                              Text::tr("They lose access to %1.").arg(resources), true});
-    }
-}
-
-/// Warns of new ACLs whose principal cannot use them, because it lacks a login or a group.
-void noteUnusableRules(const AlterAcls& change, const providers::AclDecision& decision, operations::Context& context,
-                       Plan& plan) {
-    QStringList strangers;
-    QStringList readers;
-    const QStringList named = Evaluator(decision.before).principals();
-    for (const auto& rule : change.add) {
-        if (rule.permission != AclPermission::Allow)
-            continue;
-        if (mayBeScramUser(rule.principal) && !hasWildcards(rule.principal) && !named.contains(rule.principal))
-            strangers.append(rule.principal.sliced(5));
-        if (rule.resource == AclResource::Topic && includes(rule, AclOperation::Read) && rule.principal != kAnyUser)
-            readers.append(rule.principal);
-    }
-    readers.removeDuplicates();
-    const Evaluator after(decision.after);
-    readers.removeIf([&after](const QString& principal) { return !groupsOpenTo(after, principal).isEmpty(); });
-    if (!readers.isEmpty())
-        plan.warnings.append(missingGroupText(shown(changes::someOf(readers))));
-
-    strangers.removeDuplicates();
-    strangers.removeAll(loginUser(context));
-    if (strangers.isEmpty())
-        return;
-    const auto users = readUsers(context);
-    if (!users)
-        return;
-    for (const auto& user : *users)
-        strangers.removeAll(user.name);
-    const auto acceptsScram = [&context] {
-        const LoginListener login = readBrokerSecurity(context).login;
-        return login.isKnown && !login.mechanisms.isEmpty();
-    };
-    if (!strangers.isEmpty() && (!users->isEmpty() || acceptsScram()))
-        plan.warnings.append(
-            Text::tr("The cluster has no SCRAM login for %1. Add one, unless the user logs in another way.")
-                .arg(shown(changes::someOf(strangers))));
-}
-
-void noteAffectedPrincipals(const QList<Effect>& effects, Plan& plan) {
-    QMap<QString, bool> loses;
-    for (const auto& effect : effects)
-        if (!effect.principal.isEmpty())
-            loses[effect.principal] |= !effect.gained;
-    for (const auto& [principal, isHarmed] : loses.asKeyValueRange())
-        plan.affected.append({operations::Affected::Kind::User, shown(principal),
-                              isHarmed ? Text::tr("Loses access.") : Text::tr("Gains access."), isHarmed});
-}
-
 QString doneTextOf(const AlterAcls& change) {
     const auto principals = principalsOf(change);
     const QString whom =
@@ -264,56 +167,6 @@ QString doneTextOf(const AlterAcls& change) {
     if (change.add.isEmpty())
         return Text::tr("Deleted %1 of %2").arg(acls(change.remove), whom);
     return Text::tr("Edited the ACLs of %1").arg(whom);
-}
-
-void describeEffects(const AlterAcls& change, const QList<AclRule>& before, const QList<AclRule>& after,
-                     const KnownNames& known, operations::Context& context, Plan& plan) {
-    const auto effects = effectsOf(before, after, known);
-    plan.consequences = sentencesOf(effects, kSentencesMax);
-    noteAffectedPrincipals(effects, plan);
-    QStringList unmatched;
-    for (const auto& rule : change.add) {
-        const auto& names = rule.resource == AclResource::Topic ? known.topics : known.groups;
-        const bool named = rule.resource == AclResource::Topic || rule.resource == AclResource::Group;
-        if (named && rule.pattern == AclPattern::Prefixed &&
-            std::ranges::none_of(names, [&](const QString& name) { return name.startsWith(rule.name); }))
-            unmatched.append(resourceText(rule));
-    }
-    unmatched.removeDuplicates();
-    if (!unmatched.isEmpty())
-        plan.consequences.append(Text::tr("No existing resource matches %1.").arg(unmatched.join(u", "_s)));
-    if (plan.consequences.isEmpty())
-        plan.consequences.append(Text::tr("Nobody's access changes."));
-    plan.headline =
-        effects.size() <= 1
-            ? plan.consequences.first()
-            : Text::tr("This will change what %1 may do.").arg(shown(changes::someOf(principalsOf(change))));
-    // An ACL for an exact name is judged by that name. Only patterns depend on what the login can list.
-    const auto hasPattern = [all = change.add + change.remove](AclResource resource) {
-        return std::ranges::any_of(all, [resource](const AclRule& rule) {
-            return rule.resource == resource && (isWildcard(rule) || rule.pattern == AclPattern::Prefixed);
-        });
-    };
-    const Certainty visible = weakest(hasPattern(AclResource::Topic) ? changes::topicVisibility(context) : Certainty(),
-                                      hasPattern(AclResource::Group) ? changes::groupVisibility(context) : Certainty());
-    if (!visible.isExact())
-        plan.warnings.append(Text::tr("The change may affect more than is listed, because %1.").arg(visible.reason));
-}
-
-/// Adds a harm if the login takes away its own permission to change ACLs.
-void noteLockOut(const QString& user, const QList<AclRule>& before, const QList<AclRule>& after, Plan& plan) {
-    const Question question{u"User:"_s + user, u"-"_s, AclResource::Cluster, kClusterName};
-    const auto may = [&](const QList<AclRule>& rules) {
-        return Evaluator(rules).decide(question, AclOperation::Alter).verdict == Verdict::Allowed;
-    };
-    if (user.isEmpty() || !may(before) || may(after))
-        return;
-    plan.harms.append({operations::HarmKind::Lockout,
-                       Text::tr("You are connected as %1 and would lose permission to change ACLs, unless that is a "
-                                "super user.")
-                           .arg(shown(question.principal))});
-    plan.undoText = Text::tr("Only a super user, or another user who may change ACLs, can undo this.");
-    plan.safety = operations::Safety::Destructive; // The user may have no way back.
 }
 
 /// Returns one line of kafka-acls.sh for each set of ACLs that the tool can express.
@@ -369,33 +222,33 @@ Result<Plan> AlterAcls::plan(operations::Context& context) const {
     return planAcls(*this, context, true);
 }
 
-Result<Plan> planAcls(const AlterAcls& change, operations::Context& context, bool warnsOfClients) {
-    const auto& [add, remove, addSimple, removeSimple] = change;
+Result<Plan> planAcls(const AlterAcls& written, operations::Context& context, bool warnsOfClients) {
+    const AlterAcls given = counted(written);
+    if (given.add.isEmpty() && given.remove.isEmpty())
+        return fail(ErrorCode::Invalid, titleOf(given), Text::tr("no ACL was specified"));
+    TRY(accessClient(context));
+    Plan plan;
+    const AlterAcls change = TRY(withAdmittedAcls(written, context, plan));
     const AlterAcls asked = counted(change);
     const QString title = titleOf(asked);
-    if (asked.add.isEmpty() && asked.remove.isEmpty())
-        return fail(ErrorCode::Invalid, title, Text::tr("no ACL was specified"));
-    for (const auto& rule : add)
-        if (const QString bad = badRule(rule); !bad.isEmpty())
-            return fail(ErrorCode::Invalid, title, bad);
-    auto* admin = TRY(context.backend<wire::AdminClient>());
     auto& provider = providers::providerOf(context);
     TRY(providers::attempting(title, provider.manages(providers::Area::Acls)));
-    const auto decision =
-        TRY(providers::attempting(title, provider.decideAcls(context, {add, addSimple}, {remove, removeSimple})));
+    const auto decision = TRY(providers::attempting(
+        title, provider.decideAcls(context, {change.add, change.addSimple}, {change.remove, change.removeSimple})));
     const auto& before = decision.before;
     const auto& after = decision.after;
-    for (const auto& rule : remove)
-        if (!before.contains(rule))
+    const std::set<AclRule> existing(before.begin(), before.end());
+    for (const auto& rule : change.remove)
+        if (!existing.contains(rule))
             return fail(ErrorCode::NotFound, title, Text::tr("it no longer exists: %1").arg(sentenceOf(rule)));
     if (decision.add.isEmpty() && decision.remove.isEmpty())
         return fail(ErrorCode::NothingToDo, title,
                     asked.add.size() == 1 ? Text::tr("this ACL already exists")
                                           : Text::tr("all these ACLs already exist"));
-    const AlterAcls decided{decision.add.native, decision.remove.native, decision.add.simple, decision.remove.simple};
+    const AlterAcls decided{decision.add.native, decision.remove.native, decision.add.simple, decision.remove.simple,
+                            change.restores};
     const AlterAcls real = counted(decided);
 
-    Plan plan;
     plan.change = decided;
     plan.title = title;
     if (asked.remove.isEmpty())
@@ -422,29 +275,12 @@ Result<Plan> planAcls(const AlterAcls& change, operations::Context& context, boo
     plan.doneText = doneTextOf(real);
     const bool denies = std::ranges::count(real.add, AclPermission::Deny, &AclRule::permission) > 0;
     plan.safety = denies || !real.remove.isEmpty() ? operations::Safety::Disruptive : operations::Safety::Safe;
-    const auto hasStarPrefix = [](const AclRule& rule) {
-        return rule.pattern == AclPattern::Prefixed && rule.name == kWildcard;
-    };
-    if (std::ranges::any_of(real.add, hasStarPrefix))
-        plan.warnings.append(Text::tr(
-            "The prefix * matches only names that start with a star. To match all names, use the exact name *."));
-    for (const auto& rule : real.add) // Providers read * and ? as wildcards.
-        if (const QString doubt = topicNameDoubt(rule); !doubt.isEmpty() && !plan.warnings.contains(doubt) &&
-                                                        (provider.name().isEmpty() || !hasWildcards(rule.name)))
-            plan.warnings.append(doubt);
-    if (warnsOfClients)
-        noteUnusableRules(effect, decision, context, plan);
     plan.hasSteps = real.add.size() + real.remove.size() > 1;
-    plan.undo = AlterAcls{decided.remove, decided.add, decided.removeSimple, decided.addSimple};
+    plan.undo = AlterAcls{decided.remove, decided.add, decided.removeSimple, decided.addSimple, true};
     plan.undoText = Text::tr("Can be undone.");
     if (principals.size() == 1 && !real.add.isEmpty())
         plan.result = {u"access"_s, principals.first(), {{u"about"_s, u"1"_s}}, Text::tr("Show ACLs")};
-    const auto known = knownNames(context, *admin);
-    describeEffects(effect, before, after, known, context, plan);
-    if (provider.name().isEmpty()) { // A provider denies by default, and its token keeps the right to change ACLs.
-        noteFirstRules(real, before, known, context, plan);
-        noteLockOut(loginUser(context), before, after, plan);
-    }
+    TRY(describeConsequences({effect.add, effect.remove, before, after}, warnsOfClients, context, plan));
     plan.expectation = aclFingerprint(effect, decision);
     plan.command =
         (kafkaAclCommands(real.add, u"--add"_s, context) + kafkaAclCommands(real.remove, u"--remove"_s, context))
@@ -472,12 +308,14 @@ Result<QString> AlterAcls::apply(const client::ApprovedPlan& approved, operation
 Result<operations::Verified> AlterAcls::verify(const Plan&, operations::Context& context) const {
     const auto now = TRY(providers::providerOf(context).storedAcls(context, add + remove));
     int there = 0, left = 0;
+    const std::set<AclRule> stored(now.native.begin(), now.native.end());
+    const std::set<AclRule> added(add.begin(), add.end());
     for (const auto& rule : add)
-        there += now.native.contains(rule) ? 1 : 0;
+        there += stored.contains(rule) ? 1 : 0;
     for (const auto& acl : addSimple)
         there += now.simple.contains(acl) ? 1 : 0;
     for (const auto& rule : remove)
-        left += now.native.contains(rule) && !add.contains(rule) ? 1 : 0;
+        left += stored.contains(rule) && !added.contains(rule) ? 1 : 0;
     for (const auto& acl : removeSimple)
         left += now.simple.contains(acl) && !addSimple.contains(acl) ? 1 : 0;
     const AlterAcls all = counted(*this);

@@ -11,11 +11,14 @@ struct AlterAcls {
     QList<client::AclRule> remove;
     QList<providers::SimpleAcl> addSimple = {}; ///< Only Aiven and OVHcloud have these.
     QList<providers::SimpleAcl> removeSimple = {};
+    /// Adds the ACLs exactly as they are, even those that match nobody. Undo needs this, and so it is set for every
+    /// change that was stored. Otherwise, new ACLs have to pass admitted().
+    bool restores = false;
     SAMSA_CHANGE(AlterAcls);
 };
 
 /// AlterAcls::plan(). If `warnsOfClients` is false, the caller itself checks the logins and groups of the principals.
-Result<operations::Plan> planAcls(const AlterAcls& change, operations::Context& context, bool warnsOfClients);
+Result<operations::Plan> planAcls(const AlterAcls& written, operations::Context& context, bool warnsOfClients);
 
 /// Splits ACLs into sets that differ only in their operation, which one command can name together.
 QList<QList<client::AclRule>> groupedByTarget(const QList<client::AclRule>& rules);

@@ -2,6 +2,7 @@
 
 #include "models/access/access_reads.h"
 #include "models/access/names.h"
+#include "models/access/stopped_groups.h"
 #include "models/access/text.h"
 #include "models/base/format.h"
 #include "models/base/refusal.h"
@@ -160,6 +161,8 @@ Result<Plan> planAtProvider(const AlterScramUser& change, const QString& what, o
     const QString self = changes::principalOf(context.cluster().config);
     if (exists && (self == name || self.split(u',').contains(u"CN="_s + name)))
         noteOwnLogin(change.deletes(), plan);
+    if (exists)
+        noteGroupsOfUser(name, context, plan);
     TRY(provider.describe(providers::Area::Users, plan));
     return plan;
 }
@@ -333,6 +336,8 @@ Result<Plan> AlterScramUser::plan(operations::Context& context) const {
     }
     if (!now.isEmpty() && loginUser(context) == wanted.user)
         noteOwnLogin(removes, plan);
+    if (!now.isEmpty())
+        noteGroupsOfUser(wanted.user, context, plan);
     return plan;
 }
 

@@ -1,8 +1,11 @@
 #include "models/access/broker_security.h"
 
-#include "models/access/names.h"
-#include "models/access/sentences.h"
+#include "embedded-broker/security/authorizer.h"
+#include "embedded-broker/security/host_range.h"
 #include "models/changes/cluster_reads.h"
+#include "models/providers/provider_admin.h"
+#include "models/wire/admin_client.h"
+#include "models/wire/maintenance_client.h"
 
 #include <QVersionNumber>
 
@@ -27,6 +30,27 @@ bool listsSetting(const QList<client::ConfigEntry>& settings, const QString& nam
 
 QStringList listItems(const std::optional<QString>& value) {
     return value.value_or(QString()).remove(u' ').split(u',', Qt::SkipEmptyParts);
+}
+
+/// Apache Kafka lists super.users, but hides its value.
+std::optional<QStringList> superUsersIn(const QList<client::ConfigEntry>& settings) {
+    const auto value = reportedValue(settings, u"super.users"_s);
+    if (!value)
+        return std::nullopt;
+    const auto parsed = broker::security::Authorizer::parseSuperUsers(value->toStdString());
+    if (!parsed)
+        return std::nullopt;
+    QStringList principals;
+    for (const auto& principal : *parsed)
+        principals.append(QString::fromStdString(principal));
+    return principals;
+}
+
+bool hasOnlyUsersIn(const QList<client::ConfigEntry>& settings) {
+    const QString authorizer = reportedValue(settings, u"authorizer.class.name"_s).value_or(QString());
+    const QString builder = reportedValue(settings, u"principal.builder.class"_s).value_or(QString());
+    return (authorizer.startsWith(u"org.apache.kafka.") || authorizer.startsWith(u"kafka.security.")) &&
+           (builder.isEmpty() || builder.startsWith(u"org.apache.kafka."));
 }
 
 QList<ScramMechanism> scramAmong(const QStringList& names) {
@@ -87,6 +111,7 @@ BrokerSecurity brokerSecurityIn(const QList<client::ConfigEntry>& settings, cons
                                 const client::ClientConfig& connection) {
     BrokerSecurity security;
     security.superUsers = superUsersIn(settings);
+    security.hasOnlyUsers = hasOnlyUsersIn(settings);
     const QString allowEveryone = u"allow.everyone.if.no.acl.found"_s;
     // Brokers list the authorizer's settings only if they are set. One that lists super.users leaves none out.
     if (const auto value = reportedValue(settings, allowEveryone))
@@ -120,6 +145,41 @@ BrokerSecurity readBrokerSecurity(operations::Context& context) {
                     servers += u',' + more;
         return security;
     });
+}
+
+bool hasSubnets(const QList<client::AclRule>& rules) {
+    return std::ranges::any_of(
+        rules, [](const client::AclRule& rule) { return broker::security::isHostRange(rule.host.toStdString()); });
+}
+
+Result<bool> readHonorsSubnets(wire::AdminClient& admin, const QList<client::AclRule>& rules) {
+    if (!hasSubnets(rules))
+        return false;
+    const auto metadata = TRY(admin.metadata());
+    Result<bool> honors = false;
+    for (const auto& features : admin.maintenance().features(metadata.brokers)) {
+        if (features)
+            return features->value(u"metadata.version"_s).finalized >= kSubnetAclLevel;
+        if (features.error().code != ErrorCode::Unsupported)
+            honors = std::unexpected(features.error());
+    }
+    return honors;
+}
+
+Result<AuthorizerSettings> readAuthorizerSettings(operations::Context& context, const QList<client::AclRule>& rules) {
+    auto* admin = TRY(context.backend<wire::AdminClient>());
+    const bool honorsSubnets = TRY(readHonorsSubnets(*admin, rules));
+    if (!providers::providerOf(context).name().isEmpty()) // A provider denies by default.
+        return AuthorizerSettings{{}, false, honorsSubnets};
+    const BrokerSecurity security = readBrokerSecurity(context);
+    return AuthorizerSettings{security.superUsers.value_or(QStringList()), security.allowsEveryone, honorsSubnets};
+}
+
+Result<AclDialect> readAclDialect(operations::Context& context, const QList<client::AclRule>& rules) {
+    auto* admin = TRY(context.backend<wire::AdminClient>());
+    const bool honorsSubnets = TRY(readHonorsSubnets(*admin, rules));
+    const bool isManaged = !providers::providerOf(context).name().isEmpty();
+    return AclDialect{honorsSubnets, isManaged, !isManaged && readBrokerSecurity(context).hasOnlyUsers};
 }
 
 } // namespace models::access

@@ -11,6 +11,9 @@ struct KnownNames {
     QStringList topics;
     QStringList groups;
     QStringList principals; ///< beside those that the rules name: "User:" and each SCRAM user
+
+    /// The list is empty for other types than topics and groups.
+    [[nodiscard]] QStringList of(client::AclResource resource) const;
 };
 
 struct Effect {
@@ -26,7 +29,8 @@ struct Effect {
 };
 
 /// By principal and operation. Describe that comes or goes along with Read or Write is left out: the one says the other.
-QList<Effect> effectsOf(const QList<client::AclRule>& before, const QList<client::AclRule>& after, const KnownNames& known);
+QList<Effect> effectsOf(const QList<client::AclRule>& before, const QList<client::AclRule>& after,
+                        const KnownNames& known, const AuthorizerSettings& settings = {});
 
 /// "User:billing can no longer Read topics orders, payments and 3 more."; translated, one for each effect, at most `countMax` and then how many more.
 QStringList sentencesOf(const QList<Effect>& effects, int countMax);

@@ -1,20 +1,27 @@
 #pragma once
-// "Can this principal do that, and which rule decides?" by the rules of Kafka's StandardAuthorizer, over the ACLs that a cluster told us: a DENY that
-// matches wins over any ALLOW; ALLOW of Read, Write, Delete and Alter includes Describe, ALLOW of AlterConfigs includes DescribeConfigs; DENY
-// includes nothing; what no rule allows is denied. Not visible to any client, and so not part of the answer: super users, who may do everything,
-// and allow.everyone.if.no.acl.found, which matters where nothingWritten() is true.
-//
-// Pure values, any thread. tests/models/access compares it with the authorizer of the embedded broker.
+// "May this principal do that, and which ACL decides?" The engine's authorizer (embedded-broker/security) gives every
+// answer. This class only finds the ACLs to hand to it, and adds the wildcards of providers. Pure values; any thread.
 
 #include "models/access/names.h"
 
 #include <QHash>
+#include <memory>
+#include <optional>
 
 namespace models::access {
 
+/// What decides beside the ACLs.
+struct AuthorizerSettings {
+    QStringList superUsers = {}; ///< Those that the cluster reveals.
+    /// allow.everyone.if.no.acl.found. If it is not known, the answers assume that it is false.
+    std::optional<bool> allowsEveryone = {};
+    bool honorsSubnets = false; ///< Otherwise, an ACL whose host is 10.0.0.0/8 matches no client.
+};
+
 struct Question {
     QString principal; ///< "User:billing"
-    QString host;      ///< empty: from a host that no rule names
+    /// An address, or a subnet for any of its addresses. An empty host stands for those that no ACL names.
+    QString host;
     client::AclResource resource = client::AclResource::Topic;
     QString name;
     bool operator==(const Question&) const = default;
@@ -26,38 +33,50 @@ enum class Verdict { Allowed, Denied, NoRule };
 struct Decision {
     client::AclOperation operation = client::AclOperation::Unknown;
     Verdict verdict = Verdict::NoRule;
-    int rule = -1;        ///< decides; the nearest of several: by name before prefix before "*", then by principal, then by operation
-    QList<int> overruled; ///< rules that would allow it, but for the denial
-    bool implied = false; ///< allowed, because the rule's operation includes this one
-    QStringList hostsThatDiffer; ///< with an empty host asked: named hosts from which the answer is another
+    /// The deciding ACL: of several, the one with the narrowest name, principal and operation. An operation is allowed
+    /// without one for a super user, and where the brokers allow everyone because no ACL covers the resource.
+    int rule = -1;
+    QList<int> overruled;        ///< The ACLs that would allow it without the denial.
+    bool implied = false;        ///< It is allowed because the ACL's operation includes this one.
+    QStringList hostsThatDiffer; ///< If no host was asked about: those from which the answer is the opposite.
     bool operator==(const Decision&) const = default;
 };
 
 class Evaluator {
 public:
-    explicit Evaluator(QList<client::AclRule> rules = {});
+    explicit Evaluator(QList<client::AclRule> rules = {}, AuthorizerSettings settings = {});
 
     [[nodiscard]] const QList<client::AclRule>& rules() const { return m_rules; }
+    [[nodiscard]] const AuthorizerSettings& settings() const { return m_settings; }
+    /// Those of `operations` that a broker allows. It is faster than decide(), because it explains nothing.
+    [[nodiscard]] QList<client::AclOperation> allowed(const Question& question,
+                                                      const QList<client::AclOperation>& operations) const;
+    [[nodiscard]] bool allows(const Question& question, client::AclOperation operation) const;
     [[nodiscard]] Decision decide(const Question& question, client::AclOperation operation) const;
     /// For each operation that the resource has.
     [[nodiscard]] QList<Decision> decideAll(const Question& question) const;
-    /// The rules that speak of this principal (or of everybody) and this resource, from any host.
+    /// The ACLs for this principal, or for everyone, that cover this resource, from any host.
     [[nodiscard]] QList<int> about(const Question& question) const;
-    /// The same, for a question that is asked in part: without a principal the rules of all, without a name those about anything.
+    /// Like about(), but an empty principal or name stands for all.
     [[nodiscard]] QList<int> relevantRules(const Question& question) const;
-    /// No rule, whoever it is about, covers the resource: then allow.everyone.if.no.acl.found decides.
+    /// The principals of the ACLs that cover this resource, sorted.
+    [[nodiscard]] QStringList principalsOn(client::AclResource resource, const QString& name) const;
+    /// Whether no ACL covers the resource, so that allow.everyone.if.no.acl.found decides.
     [[nodiscard]] bool nothingWritten(client::AclResource resource, const QString& name) const;
-    /// Every principal that a rule names, sorted; User:* too.
+    /// Every principal that an ACL names, including User:*, sorted.
     [[nodiscard]] QStringList principals() const;
 
 private:
-    [[nodiscard]] Decision decideAmong(const QList<int>& candidates, const QString& host, client::AclOperation operation) const;
-    [[nodiscard]] bool isNearer(int a, int b, client::AclOperation operation) const;
+    struct Index;
+    [[nodiscard]] const Index& index() const;
+    [[nodiscard]] QStringList hostsThatDiffer(Question question, client::AclOperation operation, bool isAllowed) const;
+
     QList<client::AclRule> m_rules;
-    QHash<QString, QList<int>> m_byPrincipal;
+    AuthorizerSettings m_settings;
+    std::shared_ptr<Index> m_index; ///< The first question fills it. Copies share it.
 };
 
-/// Does a rule of this operation and permission speak of `asked`?
+/// Whether an ACL with this operation and permission allows or denies `asked`.
 bool includes(const client::AclRule& rule, client::AclOperation asked);
 
 } // namespace models::access

@@ -104,8 +104,10 @@ Result<Plan> GrantAccess::plan(operations::Context& context) const {
     plan.target = plan.subject = shown(review.principal);
     plan.headline = grantHeadline(request, review);
     plan.warnings = review.warnings;
-    if (review.aclPlan)
+    if (review.aclPlan) {
         plan.harms = review.aclPlan->harms;
+        plan.safety = review.aclPlan->safety;
+    }
     for (const auto& step : review.steps)
         plan.details.append(
             Text::tr("%1: %2 (%3)", "step, verdict, reason").arg(step.name, nameOf(step.after), step.reason));

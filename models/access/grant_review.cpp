@@ -1,7 +1,6 @@
 #include "models/access/grant_review.h"
 
 #include "models/access/access_reads.h"
-#include "models/access/acl_doubts.h"
 #include "models/access/text.h"
 #include "models/changes/cluster_reads.h"
 #include "models/providers/provider_admin.h"
@@ -24,22 +23,22 @@ struct StepNeeds {
 };
 
 QString whyBadGrant(const GrantRequest& request) {
-    const QString principal = principalOf(request.user);
+    const QString principal = clientPrincipal(request.user);
     if (principal.isEmpty() || principal.endsWith(u':') || request.topic.isEmpty())
         return Text::tr("enter a user and a topic");
     if (!request.reads && !request.writes)
         return Text::tr("choose reading, writing or both");
     if (request.reads && request.group.isEmpty())
         return Text::tr("a consumer needs a group");
-    if (principal == kAnyUser || QStringList{request.topic, request.group, request.transactionalId}.contains(kWildcard))
-        return Text::tr("a star would cover all names; to allow that much, write single ACLs");
+    if (principal == kAnyUser || QString(request.topic + request.group + request.transactionalId).contains(u'*'))
+        return Text::tr("a star would cover many names; to allow that much, write single ACLs");
     return {};
 }
 
 QList<StepNeeds> stepsOfJob(const GrantRequest& request, const BrokerSecurity& security) {
     using enum AclOperation;
-    const auto need = [principal = principalOf(request.user)](AclOperation operation, AclResource resource,
-                                                              const QString& name) {
+    const auto need = [principal = clientPrincipal(request.user)](AclOperation operation, AclResource resource,
+                                                                  const QString& name) {
         return AclRule{resource, name, client::AclPattern::Literal, principal, kWildcard, operation};
     };
     const auto onTopic = [&](AclOperation operation) { return need(operation, AclResource::Topic, request.topic); };
@@ -67,31 +66,32 @@ Decision decideNeed(const Evaluator& evaluator, const AclRule& need) {
     return evaluator.decide({need.principal, {}, need.resource, need.name}, need.operation);
 }
 
-/// Describe is left out, because Read and Write include it. Topics come first.
+/// Describe is left out, because Read and Write include it. Topics come first. A resource that is open only because it
+/// has no ACL gets one.
 QList<AclRule> missingRules(const QList<StepNeeds>& steps, const Evaluator& evaluator) {
     QList<AclRule> missing;
     for (const auto& step : steps)
         for (const auto& need : step.rules)
-            if (need.operation != AclOperation::Describe && !missing.contains(need) &&
-                decideNeed(evaluator, need).verdict != Verdict::Allowed)
+            if (const Decision decision = decideNeed(evaluator, need);
+                need.operation != AclOperation::Describe && !missing.contains(need) &&
+                (decision.verdict != Verdict::Allowed || decision.rule < 0))
                 missing.append(need);
     std::ranges::sort(missing, std::less());
     return missing;
 }
 
-std::pair<StepState, QString> judgeStep(const StepNeeds& step, const Evaluator& evaluator,
-                                        const BrokerSecurity& security) {
+std::pair<StepState, QString> judgeStep(const StepNeeds& step, const Evaluator& evaluator) {
     QStringList reasons;
     QStringList hosts;
     for (const auto& need : step.rules) {
         const Decision decision = decideNeed(evaluator, need);
         if (decision.verdict == Verdict::Denied)
             return {StepState::Denied, sentenceOf(evaluator.rules()[decision.rule])};
-        if (decision.verdict == Verdict::Allowed) {
+        if (decision.rule >= 0) {
             const AclRule& rule = evaluator.rules()[decision.rule];
             reasons.append(Text::tr("%1 on %2", "operation, resource").arg(nameOf(rule.operation), resourceText(rule)));
             hosts += decision.hostsThatDiffer;
-        } else if (security.allowsEveryone.value_or(false) && evaluator.nothingWritten(need.resource, need.name)) {
+        } else if (decision.verdict == Verdict::Allowed) {
             reasons.append(u"allow.everyone.if.no.acl.found"_s);
         } else {
             return {StepState::NoAcl, {}};
@@ -178,8 +178,7 @@ void warnOfGrant(const GrantRequest& request, const Evaluator& before, bool isSu
     else if (review.addsLogin && before.principals().contains(review.principal))
         review.warnings.append(Text::tr("Other ACLs already name %1, and they apply to the new login too.").arg(user));
     const auto metadata = changes::metadataOf(context);
-    if (metadata && changes::topicIn(*metadata, request.topic) == nullptr &&
-        topicNameDoubt({.name = request.topic, .principal = {}}).isEmpty())
+    if (metadata && changes::topicIn(*metadata, request.topic) == nullptr)
         review.warnings.append(Text::tr("There is no topic %1, or this login is not allowed to describe it. The ACLs "
                                         "will not let %2 create it.")
                                    .arg(shown(request.topic), user));
@@ -217,9 +216,11 @@ Result<GrantReview> reviewGrant(const GrantRequest& request, operations::Context
     const bool isManaged =
         TRY(providers::attempting(what, providers::providerOf(context).manages(providers::Area::Users)));
     GrantReview review;
-    review.principal = principalOf(request.user);
+    review.principal = clientPrincipal(request.user);
     review.user.name = review.principal.startsWith(u"User:") ? review.principal.sliced(5) : review.principal;
-    const Evaluator before(TRY(readAcls(context, {{.name = {}, .principal = review.principal}})));
+    const auto rules = TRY(readAcls(context, {{.name = {}, .principal = review.principal}}));
+    const auto settings = TRY(readAuthorizerSettings(context, rules));
+    const Evaluator before(rules, settings);
     const BrokerSecurity security =
         isManaged ? brokerSecurityIn({}, {}, context.cluster().config) : readBrokerSecurity(context);
     review.listener = security.login;
@@ -230,7 +231,7 @@ Result<GrantReview> reviewGrant(const GrantRequest& request, operations::Context
     Evaluator after = before;
     if (const auto missing = missingRules(job, before); !isSuperUser && !missing.isEmpty()) {
         const auto decision = TRY(providers::attempting(what, decideGrantedAcls(request, missing, context, review)));
-        after = Evaluator(decision.after);
+        after = Evaluator(decision.after, settings);
         warnOfHosts(missing, before, review);
         review.acls = {.add = decision.add.native, .remove = {}, .addSimple = decision.add.simple};
         if (!decision.add.isEmpty()) {
@@ -239,10 +240,10 @@ Result<GrantReview> reviewGrant(const GrantRequest& request, operations::Context
         }
     }
     for (const auto& step : job) {
-        const auto [state, reason] = judgeStep(step, after, security);
+        const auto [state, reason] = judgeStep(step, after);
         review.steps.append(isSuperUser ? JobStep{step.name, StepState::Allowed, StepState::Allowed,
                                                   Text::tr("A super user needs no ACL.")}
-                                        : JobStep{step.name, judgeStep(step, before, security).first, state, reason});
+                                        : JobStep{step.name, judgeStep(step, before).first, state, reason});
     }
     warnOfGrant(request, before, isSuperUser, context, review);
     return review;

@@ -1,5 +1,6 @@
 #include "models/access/names.h"
 
+#include "models/access/engine_acls.h"
 #include "models/access/text.h"
 #include "models/base/names.h"
 #include "models/serdes/decode.h"
@@ -45,26 +46,11 @@ QString nameOf(client::ScramMechanism mechanism) {
     return Text::tr("mechanism %1").arg(static_cast<int>(mechanism));
 }
 
-const QList<AclOperation>& operationsOf(AclResource resource) {
-    using O = AclOperation;
-    static const QList<O> topic{O::Read, O::Write, O::Create, O::Delete, O::Alter, O::Describe, O::AlterConfigs, O::DescribeConfigs};
-    static const QList<O> group{O::Read, O::Delete, O::Describe, O::AlterConfigs, O::DescribeConfigs};
-    static const QList<O> cluster{O::Create, O::ClusterAction, O::Alter, O::Describe, O::AlterConfigs, O::DescribeConfigs, O::IdempotentWrite};
-    static const QList<O> transactionalId{O::Write, O::Describe, O::TwoPhaseCommit};
-    static const QList<O> token{O::Describe};
-    static const QList<O> user{O::CreateTokens, O::DescribeTokens};
-    static const QList<O> none;
-    switch (resource) {
-    case AclResource::Topic: return topic;
-    case AclResource::Group: return group;
-    case AclResource::Cluster: return cluster;
-    case AclResource::TransactionalId: return transactionalId;
-    case AclResource::DelegationToken: return token;
-    case AclResource::User: return user;
-    case AclResource::Unknown:
-    case AclResource::Any: break;
-    }
-    return none;
+QList<AclOperation> operationsOf(AclResource resource) {
+    QList<AclOperation> all;
+    for (const auto operation : broker::security::operationsOf(forEngine(resource)))
+        all.append(static_cast<AclOperation>(operation));
+    return all;
 }
 
 const QList<AclResource>& resourceTypes() {
@@ -93,9 +79,21 @@ bool covers(const AclRule& rule, AclResource resource, const QString& name) {
         return false;
     if (rule.isGlob && hasWildcards(rule.name))
         return matchesGlob(rule.pattern == AclPattern::Prefixed ? QString(rule.name + u'*') : rule.name, name);
-    if (rule.pattern == AclPattern::Prefixed)
-        return name.startsWith(rule.name);
-    return rule.pattern == AclPattern::Literal && (rule.name == name || rule.name == kWildcard);
+    return broker::security::covers(patternForEngine(rule), name.toStdString());
+}
+
+QStringList namesCoveredBy(const AclRule& rule, const QStringList& sorted, qsizetype countMax) {
+    // Without wildcards, the covered names follow each other, from the place of the rule's own name on.
+    const bool areAdjacent = !isWildcard(rule) && !(rule.isGlob && hasWildcards(rule.name));
+    QStringList names;
+    for (auto name = areAdjacent ? std::lower_bound(sorted.begin(), sorted.end(), rule.name) : sorted.begin();
+         name != sorted.end() && names.size() != countMax; ++name) {
+        if (covers(rule, rule.resource, *name))
+            names.append(*name);
+        else if (areAdjacent)
+            break;
+    }
+    return names;
 }
 
 QString resourceText(const AclRule& rule) {

@@ -18,7 +18,7 @@ QString nameOf(client::AclOperation operation);
 /// "SCRAM-SHA-512"
 QString nameOf(client::ScramMechanism mechanism);
 /// What can be done with a resource of this type; All is not among them.
-const QList<client::AclOperation>& operationsOf(client::AclResource resource);
+QList<client::AclOperation> operationsOf(client::AclResource resource);
 /// The types that a question or a new rule may be about.
 const QList<client::AclResource>& resourceTypes();
 
@@ -30,6 +30,8 @@ QString principalOf(const QString& typed);
 bool isWildcard(const client::AclRule& rule);
 /// Does the rule's pattern stand for a resource of that type and name?
 bool covers(const client::AclRule& rule, client::AclResource resource, const QString& name);
+/// Those of the `sorted` names that the rule covers. A negative `countMax` is no limit.
+QStringList namesCoveredBy(const client::AclRule& rule, const QStringList& sorted, qsizetype countMax = -1);
 /// One line that tells the whole rule: "Allow User:alice Read on Topic ord* (prefix) from 10.0.0.1". For logs, the audit trail and screen readers.
 QString sentenceOf(const client::AclRule& rule);
 /// "Topic orders", "Topic ord* (prefix)", "every Topic", "the cluster".

@@ -27,6 +27,21 @@ QList<AclRule> rulesOf(const PresetRequest& wish) {
         add(AclResource::Topic, wish.topic, {AclOperation::Read, AclOperation::Describe});
         add(AclResource::Group, wish.group, {AclOperation::Read});
         break;
+    case Preset::Streams: {
+        // Streams begins the names of its internal topics and transactional IDs with its ID and a hyphen. It deletes
+        // the messages of a repartition topic once it has processed them.
+        using enum AclOperation;
+        const Pattern own{wish.applicationId + u'-', client::AclPattern::Prefixed};
+        add(AclResource::Topic, wish.topic, {Read, Describe});
+        for (const auto& topic : wish.outputTopics)
+            add(AclResource::Topic, topic, {Write, Describe});
+        add(AclResource::Topic, own, {Read, Write, Create, Delete, Describe, DescribeConfigs});
+        add(AclResource::Group, {wish.applicationId}, {Read, Describe});
+        add(AclResource::TransactionalId, own, {Write, Describe});
+        if (wish.idempotentCluster)
+            add(AclResource::Cluster, cluster, {IdempotentWrite});
+        break;
+    }
     case Preset::Admin:
         add(AclResource::Cluster, cluster, {AclOperation::All});
         for (const auto resource : {AclResource::Topic, AclResource::Group, AclResource::TransactionalId, AclResource::DelegationToken})

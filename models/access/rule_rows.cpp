@@ -1,5 +1,6 @@
 #include "models/access/rule_rows.h"
 
+#include "models/access/acl_admission.h"
 #include "models/access/text.h"
 
 #include <algorithm>
@@ -7,19 +8,21 @@
 namespace models::access {
 namespace {
 
-/// `names` sorted.
-bool isIdle(const client::AclRule& rule, const QStringList& names) {
-    if (isWildcard(rule))
-        return names.isEmpty();
-    const auto at = std::lower_bound(names.begin(), names.end(), rule.name);
-    return at == names.end() || (rule.pattern == client::AclPattern::Prefixed ? !at->startsWith(rule.name) : *at != rule.name);
+bool isIdle(const client::AclRule& rule, const QStringList& sortedNames) {
+    return namesCoveredBy(rule, sortedNames, 1).isEmpty();
+}
+
+QString hostNote(const client::AclRule& rule, const AuthorizerSettings& settings) {
+    const bool canMatch = rule.host.indexOf(u'/') > 0 ? settings.honorsSubnets : clientAddress(rule.host) == rule.host;
+    return (canMatch ? Text::tr("only from %1") : Text::tr("%1 matches no client")).arg(shown(rule.host));
 }
 
 } // namespace
 
-RuleIndex RuleIndex::of(const QList<client::AclRule>& rules, const KnownNames* known) {
+RuleIndex RuleIndex::of(const QList<client::AclRule>& rules, const KnownNames* known,
+                        const AuthorizerSettings& settings) {
     RuleIndex book;
-    book.evaluator = Evaluator(rules);
+    book.evaluator = Evaluator(rules, settings);
     book.keys.reserve(rules.size());
     QStringList topics, groups;
     if (known != nullptr) {
@@ -63,7 +66,7 @@ QList<RuleRow> rowsOf(const RuleIndex& book, const QList<Decision>& decisions, c
         if (rule.principal == kAnyUser)
             notes.append(Text::tr("everyone"));
         if (rule.host != kWildcard)
-            notes.append(Text::tr("only from %1").arg(shown(rule.host)));
+            notes.append(hostNote(rule, book.evaluator.settings()));
         if (book.idle.contains(i))
             notes.append(rule.resource == client::AclResource::Group ? Text::tr("matches no group")
                                                                      : Text::tr("matches no topic"));

@@ -17,7 +17,8 @@ struct RuleIndex {
     QHash<QString, int> rulesOfPrincipal;
 
     /// `known` null: what exists is not known, and no rule counts as idle.
-    static RuleIndex of(const QList<client::AclRule>& rules, const KnownNames* known);
+    static RuleIndex of(const QList<client::AclRule>& rules, const KnownNames* known,
+                        const AuthorizerSettings& settings = {});
 };
 
 /// `decisions`: the answers to the question that is asked; `current`: the operation whose rule is marked.

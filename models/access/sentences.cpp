@@ -9,6 +9,8 @@ using client::AclResource;
 namespace {
 
 QString askedResource(const Question& question) {
+    if (question.name.isEmpty())
+        return Text::tr("these names");
     return question.resource == AclResource::Cluster
                ? Text::tr("the cluster")
                : Text::tr("%1 %2", "Topic, name").arg(nameOf(question.resource), shown(question.name));
@@ -18,6 +20,8 @@ QString fromHost(const Question& question) {
     return question.host.isEmpty() ? QString() : Text::tr(" from %1").arg(shown(question.host));
 }
 
+} // namespace
+
 QString firstNames(const QStringList& names) {
     constexpr qsizetype kNamedMax = 12;
     const QString first = names.mid(0, kNamedMax).join(QStringLiteral(", "));
@@ -26,11 +30,13 @@ QString firstNames(const QStringList& names) {
                : Text::tr("%1 and %n more", nullptr, static_cast<int>(names.size() - kNamedMax)).arg(first);
 }
 
-} // namespace
-
 QString sentenceFor(const Evaluator& evaluator, const Question& question, const Decision& decision) {
     const QString operation = nameOf(decision.operation);
     const QString rule = decision.rule >= 0 ? sentenceOf(evaluator.rules()[decision.rule]) : QString();
+    if (evaluator.settings().superUsers.contains(question.principal))
+        return Text::tr("%1 is a super user.").arg(shown(question.principal));
+    if (decision.verdict == Verdict::Allowed && decision.rule < 0)
+        return Text::tr("%1 is allowed, because the brokers allow everyone where no ACL exists.").arg(operation);
     QString text;
     switch (decision.verdict) {
     case Verdict::Allowed:
@@ -51,9 +57,6 @@ QString sentenceFor(const Evaluator& evaluator, const Question& question, const 
         text = Text::tr("No ACL allows %1 %2 on %3%4, so it is denied unless that is a super user.",
                         "principal, operation, resource, from where")
                    .arg(shown(question.principal), operation, askedResource(question), fromHost(question));
-        if (evaluator.nothingWritten(question.resource, question.name))
-            text += Text::tr(" No ACL exists for it, so everyone is allowed if the brokers run with "
-                             "allow.everyone.if.no.acl.found=true.");
         break;
     }
     if (!decision.hostsThatDiffer.isEmpty()) {
@@ -64,56 +67,14 @@ QString sentenceFor(const Evaluator& evaluator, const Question& question, const 
     return text;
 }
 
-QStringList principalsAbout(const Evaluator& evaluator, const Question& question) {
-    QStringList principals;
-    for (const int rule : evaluator.relevantRules(question))
-        principals.append(evaluator.rules()[rule].principal);
-    principals.removeDuplicates();
-    principals.sort();
-    return principals;
-}
-
-QString whoMay(const Evaluator& evaluator, const Question& question) {
-    using client::AclOperation;
-    const QStringList principals = principalsAbout(evaluator, question);
-    auto operations = operationsOf(question.resource);
-    if (operations.contains(AclOperation::Read) || operations.contains(AclOperation::Write))
-        operations.removeIf([](auto each) { return each != AclOperation::Read && each != AclOperation::Write; });
-    QStringList lines;
-    for (const auto operation : std::as_const(operations)) {
-        QStringList allowed, denied;
-        bool everyone = false;
-        for (const auto& principal : principals) {
-            const auto decision =
-                evaluator.decide({principal, question.host, question.resource, question.name}, operation);
-            const bool mostly = decision.verdict == Verdict::Allowed;
-            const bool any = principal == kAnyUser;
-            const QString name = any ? Text::tr("everyone") : shown(principal);
-            everyone = everyone || (any && mostly);
-            if (!decision.hostsThatDiffer.isEmpty())
-                allowed.append(Text::tr("%1 (from some hosts)").arg(name));
-            else
-                (mostly ? allowed : denied).append(name);
-        }
-        QString who = allowed.isEmpty() ? Text::tr("nobody") : firstNames(allowed);
-        if (everyone && !denied.isEmpty())
-            who = Text::tr("%1, but not %2").arg(who, firstNames(denied));
-        lines.append(Text::tr("%1: %2", "operation, principals").arg(nameOf(operation), who));
-    }
-    if (evaluator.nothingWritten(question.resource, question.name))
-        lines.append(Text::tr("No ACL exists for it, so everyone is allowed if the brokers run with "
-                              "allow.everyone.if.no.acl.found=true."));
-    return lines.join(u'\n');
-}
-
-std::optional<QStringList> superUsersIn(const QList<client::ConfigEntry>& settings) {
-    const auto entry = std::ranges::find(settings, QStringLiteral("super.users"), &client::ConfigEntry::name);
-    if (entry == settings.end() || !entry->value)
-        return std::nullopt;
-    QStringList principals;
-    for (const auto& each : entry->value->split(u';', Qt::SkipEmptyParts))
-        principals.append(each.trimmed());
-    return principals;
+QString noAclCaveat(const Evaluator& evaluator, AclResource resource, const QStringList& names) {
+    const auto hasNoAcl = [&](const QString& name) { return evaluator.nothingWritten(resource, name); };
+    if (evaluator.settings().allowsEveryone || std::ranges::none_of(names, hasNoAcl))
+        return {};
+    return names.size() == 1 ? Text::tr("No ACL exists for it, so everyone is allowed if the brokers run with "
+                                        "allow.everyone.if.no.acl.found=true.")
+                             : Text::tr("Some of these names have no ACL, so everyone is allowed there if the brokers "
+                                        "run with allow.everyone.if.no.acl.found=true.");
 }
 
 QString reservation(const std::optional<QStringList>& superUsers) {

@@ -116,6 +116,7 @@ Change inverseOf(Kind kind, const Item& item) {
 Change inverseOf(Kind kind, const QList<Item>& items) {
     if (kind == Kind::AclAdded || kind == Kind::AclRemoved) {
         access::AlterAcls acls;
+        acls.restores = true;
         for (const auto& item : items)
             (kind == Kind::AclAdded ? acls.remove : acls.add).append(aclIn(item.subject));
         return acls;

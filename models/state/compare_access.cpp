@@ -1,6 +1,6 @@
 // ACLs and quotas.
 #include "models/access/alter_acls.h"
-#include "models/access/names.h"
+#include "models/access/broker_security.h"
 #include "models/changes/principal.h"
 #include "models/maintenance/alter_quota.h"
 #include "models/maintenance/quotas.h"
@@ -58,9 +58,25 @@ void warnOfOwnAccess(Comparison& comparison, const access::AlterAcls& change) {
             resources;
 }
 
+/// Returns the rules that can match. The others are not corrected, because the cluster would then never equal the file.
+Result<QList<client::AclRule>> withoutIneffective(Comparison& comparison, QList<client::AclRule> rules) {
+    if (rules.isEmpty())
+        return rules;
+    const auto dialect = TRY(access::readAclDialect(comparison.context, rules));
+    rules.removeIf([&](const client::AclRule& rule) {
+        const QString why = access::whyIneffective(rule, dialect);
+        if (!why.isEmpty())
+            comparison.impossible(differenceOfAcls({rule}, true), Text::tr("This ACL cannot work: %1.").arg(why),
+                                  Text::tr("These ACLs would match nobody here, and are skipped: %1."),
+                                  access::sentenceOf(rule));
+        return !why.isEmpty();
+    });
+    return rules;
+}
+
 } // namespace
 
-void compareAcls(Comparison& comparison) {
+Result<void> compareAcls(Comparison& comparison) {
     const auto& declared = *comparison.declared.acls;
     const auto actual = comparison.actual.state.acls.value_or(QList<client::AclRule>());
     access::AlterAcls change{managedRulesOnlyIn(comparison, declared, actual), {}};
@@ -70,8 +86,9 @@ void compareAcls(Comparison& comparison) {
                                   Text::tr("The cluster has no authorizer, so it cannot have ACLs."),
                                   Text::tr("This cluster has no authorizer, so it gets none of the file's %1."),
                                   Text::tr("%n ACL(s)", nullptr, count));
-        return;
+        return {};
     }
+    change.add = TRY(withoutIneffective(comparison, change.add));
     for (const auto& rules : access::groupedByTarget(change.add))
         comparison.add(differenceOfAcls(rules, true));
     for (const auto& rules : access::groupedByTarget(managedRulesOnlyIn(comparison, actual, declared)))
@@ -80,6 +97,7 @@ void compareAcls(Comparison& comparison) {
     warnOfOwnAccess(comparison, change);
     if (!change.add.isEmpty() || !change.remove.isEmpty())
         comparison.addChange(Stage::Acls, change);
+    return {};
 }
 
 void compareQuotas(Comparison& comparison) {

@@ -69,7 +69,7 @@ QList<client::ConfigChange> compareOverrides(Comparison& comparison, const clien
 
 void compareBrokers(Comparison& comparison);
 Result<void> compareTopics(Comparison& comparison);
-void compareAcls(Comparison& comparison);
+Result<void> compareAcls(Comparison& comparison);
 void compareQuotas(Comparison& comparison);
 Result<void> compareSchemas(Comparison& comparison);
 Result<void> compareConnectors(Comparison& comparison);

@@ -25,8 +25,7 @@ Result<void> compareKind(Comparison& comparison, Kind kind) {
     case Kind::Topics:
         return compareTopics(comparison);
     case Kind::Acls:
-        compareAcls(comparison);
-        break;
+        return compareAcls(comparison);
     case Kind::Quotas:
         compareQuotas(comparison);
         break;

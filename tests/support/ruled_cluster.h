@@ -3,6 +3,7 @@
 
 #include "models/wire/access_client.h"
 #include "models/wire/admin_client.h"
+#include "models/wire/maintenance_client.h"
 
 #include <mutex>
 
@@ -15,6 +16,21 @@ using client::AclRule;
 struct RuledCluster : wire::AdminClient, wire::AccessClient {
     using Timeout = std::chrono::milliseconds;
 
+    /// The brokers have no log directories.
+    struct Brokers : wire::MaintenanceClient {
+        int metadataVersion = 30;
+
+        explicit Brokers(const MaintenanceClient& real)
+            : MaintenanceClient(real) {}
+        client::LogDirectories logDirectories(const QList<client::Node>&, const std::optional<Partitions>&) override {
+            return {};
+        }
+        QMap<int, Result<client::FeatureLevels>> features(const QList<client::Node>&) override {
+            return {{1, client::FeatureLevels{{u"metadata.version"_s, {metadataVersion}}}}};
+        }
+    };
+
+    Brokers brokers{AdminClient::maintenance()};
     std::mutex mutex; ///< Guards the members below.
     QList<AclRule> rules;
     QList<client::ScramUser> users;
@@ -26,6 +42,7 @@ struct RuledCluster : wire::AdminClient, wire::AccessClient {
         : AdminClient(client::ClientConfig())
         , AccessClient(client::ClientConfig()) {}
     wire::AccessClient& access() override { return *this; }
+    wire::MaintenanceClient& maintenance() override { return brokers; }
 
     Result<client::ClusterMetadata> metadata() override {
         client::ClusterMetadata metadata;

@@ -1,4 +1,5 @@
 // What can be done on the page, and what it says where nothing can be shown.
+#include "models/access/acl_csv.h"
 #include "models/access/alter_acls.h"
 #include "models/base/names.h"
 #include "models/changes/change_service.h"
@@ -10,6 +11,8 @@
 #include "ui/access/question_panel.h"
 #include "ui/access/rule_dialog.h"
 #include "ui/changes/change_flow.h"
+#include "ui/changes/operation_form.h"
+#include "ui/changes/save_text.h"
 #include "ui/shell/error_text.h"
 #include "ui/shell/unreachable.h"
 #include "ui/widgets/button.h"
@@ -34,9 +37,17 @@ void AccessPage::makeActions() {
                             .text = tr("Export"),
                             .key = QKeySequence(tr("Ctrl+Shift+E")),
                             .context = here,
-                            .explanation = tr("Save the listed rows to a file"),
-                            .run = [this] { m_table->exportRows(); }},
+                            .explanation = tr("Save the listed ACLs as CSV"),
+                            .run = [this] { exportRules(); }},
                            this);
+    m_import =
+        actions.add({.id = QStringLiteral("access.import"),
+                     .text = tr("Import ACLs…"),
+                     .context = here,
+                     .safety = shell::Safety::Changes,
+                     .explanation = tr("Add the ACLs of a CSV file"),
+                     .run = [this] { changes::openOperationForm(QStringLiteral("acl import"), {}, m_flow, this); }},
+                    this);
     m_grant = actions.add({.id = QStringLiteral("access.grant"),
                            .text = tr("Give access…"),
                            .key = QKeySequence(tr("Ctrl+G")),
@@ -179,6 +190,7 @@ void AccessPage::openRuleDialog(const std::optional<AclRule>& edited, const AclR
     facts.cluster = m_session->name();
     facts.rules = m_ruleIndex.evaluator.rules();
     facts.known = m_known;
+    facts.dialect.hasGlobs = !m_access->providerName().isEmpty();
     facts.principals = m_ruleIndex.evaluator.principals() + m_known.principals;
     facts.principals.removeDuplicates();
     facts.principals.sort();
@@ -200,13 +212,24 @@ void AccessPage::deleteRules() {
         m_flow->start(change);
 }
 
+void AccessPage::exportRules() {
+    QList<AclRule> listed;
+    for (int row = 0; row < m_table->model()->rowCount(); ++row)
+        listed.append(m_rules->rowAt(m_table->sourceIndex(m_table->model()->index(row, 0)).row()).rule);
+    changes::saveText(this, tr("Export ACLs"), QStringLiteral("acls.csv"), models::access::aclsAsCsv(listed),
+                      [this](bool saved, const QString& sentence) {
+                          context().notify({sentence, saved ? theme::Tone::Good : theme::Tone::Bad});
+                      });
+}
+
 void AccessPage::askAboutRule() {
     const auto* chosen = chosenRule();
     if (chosen == nullptr)
         return;
     const AclRule rule = *chosen; // A new question rebuilds the rows.
-    m_question->setQuestion(
-        {rule.principal, rule.host == models::access::kWildcard ? QString() : rule.host, rule.resource, rule.name});
+    const bool isPrefix = rule.pattern == models::client::AclPattern::Prefixed;
+    m_question->setQuestion({rule.principal, rule.host == models::access::kWildcard ? QString() : rule.host,
+                             rule.resource, isPrefix ? QString(rule.name + u'*') : rule.name});
     m_question->setOperation(rule.operation);
     showRules();
     m_question->focusQuestion();
@@ -252,6 +275,7 @@ void AccessPage::refresh() {
     const QString notOne = m_table->selectedKeys().size() > 1 ? tr("Select a single ACL") : QString();
     m_grant->setRefusal(rules);
     m_add->setRefusal(rules);
+    m_import->setRefusal(rules);
     if (m_providerAcls != nullptr)
         m_providerAcls->setRefusal(provider.isEmpty() ? tr("The connection has no provider") : rules);
     m_edit->setRefusal(!rules.isEmpty() ? rules

@@ -1,6 +1,6 @@
 #include "ui/access/access_page.h"
 
-#include "models/access/sentences.h"
+#include "models/access/broker_security.h"
 #include "models/changes/change_service.h"
 #include "models/session/cluster_session.h"
 #include "ui/access/question_panel.h"
@@ -181,7 +181,7 @@ void AccessPage::connectAll() {
     connect(m_session, &ClusterSession::readOnlyChanged, this, [this] { refresh(); });
     connect(m_session, &ClusterSession::topicsChanged, this, [this] { takeNames(); });
     connect(m_session, &ClusterSession::groupsChanged, this, [this] { takeNames(); });
-    connect(m_session, &ClusterSession::configChanged, this, [this] { takeSuperUsers(); });
+    connect(m_session, &ClusterSession::configChanged, this, [this] { takeBrokerSecurity(); });
     connect(m_changes, &models::changes::ChangeService::applied, this, [this] {
         if (isVisible())
             m_access->refresh();
@@ -279,8 +279,8 @@ void AccessPage::takeNames() {
     takeSnapshot();
 }
 
-/// As one broker has them. Apache Kafka lists the setting, but hides its value.
-void AccessPage::takeSuperUsers() {
+/// As one broker has them. Apache Kafka lists the authorizer's settings, but hides their values.
+void AccessPage::takeBrokerSecurity() {
     if (!isVisible() || !m_session->brokers() || m_access->rulesState() != PartState::Known)
         return;
     const auto& brokers = m_session->brokers()->brokers;
@@ -288,7 +288,11 @@ void AccessPage::takeSuperUsers() {
     if (up == brokers.end())
         return;
     const auto settings = m_session->configs({models::client::ResourceKind::Broker, QString::number(up->id)});
-    m_question->setSuperUsers(settings ? models::access::superUsersIn(settings->entries) : std::nullopt);
+    const auto security =
+        models::access::brokerSecurityIn(settings ? settings->entries : QList<models::client::ConfigEntry>(), {}, {});
+    m_question->setSuperUsers(security.superUsers);
+    if (std::exchange(m_allowsEveryone, security.allowsEveryone) != security.allowsEveryone)
+        takeSnapshot();
 }
 
 void AccessPage::takeSnapshot() {
@@ -296,16 +300,16 @@ void AccessPage::takeSnapshot() {
     const auto& snapshot = m_access->snapshot();
     const bool namesKnown = m_session->topics() && m_session->groups();
     m_ruleIndex =
-        models::access::RuleIndex::of(snapshot ? snapshot->rules : QList<AclRule>(), namesKnown ? &m_known : nullptr);
+        models::access::RuleIndex::of(snapshot ? snapshot->rules : QList<AclRule>(), namesKnown ? &m_known : nullptr,
+                                      {{}, m_allowsEveryone, snapshot && snapshot->honorsSubnets});
     m_question->setRules(m_ruleIndex.evaluator, m_known);
-    takeSuperUsers();
+    takeBrokerSecurity();
     showRules();
 }
 
 void AccessPage::showRules() {
     m_rules->setRows(models::access::rowsOf(m_ruleIndex, m_question->decisions(), m_question->operation()));
-    const auto about =
-        m_question->isBegun() ? m_ruleIndex.evaluator.relevantRules(m_question->question()) : QList<int>();
+    const auto about = m_question->isBegun() ? m_question->relatedRules() : QList<int>();
     m_about = QSet<int>(about.begin(), about.end());
     m_aboutOnly->setText(m_question->isBegun() ? tr("Related ACLs only: %1").arg(QLocale().toString(m_about.size()))
                                                : tr("Related ACLs only"));
@@ -368,7 +372,7 @@ shell::PageHeader AccessPage::header() const {
     }
     if (m_access->rulesState() == PartState::Off)
         header.pills.append({tr("no authorizer"), theme::Tone::Warn});
-    header.quiet = {m_edit, m_export, m_delete};
+    header.quiet = {m_edit, m_import, m_export, m_delete};
     if (m_providerAcls != nullptr && m_access->rulesState() == PartState::Known &&
         !m_access->providerName().isEmpty()) {
         header.quiet.append(m_providerAcls);

@@ -49,7 +49,7 @@ private:
     void connectAll();
     void makeActions();
     void takeSnapshot(); ///< new rules or users
-    void takeSuperUsers();
+    void takeBrokerSecurity();
     void takeNames();    ///< other topics or groups exist now
     void showRules();    ///< the question changed: other notes, another mark
     void refresh();      ///< actions, states, header
@@ -61,6 +61,7 @@ private:
     void editRule(bool fresh);
     void openRuleDialog(const std::optional<models::client::AclRule>& edited, const models::client::AclRule& start);
     void deleteRules();
+    void exportRules();
     void askAboutRule();
     void openResource();
     [[nodiscard]] const models::client::AclRule* chosenRule() const;
@@ -73,8 +74,9 @@ private:
     models::access::RuleTableModel* m_rules;
     models::access::RuleIndex m_ruleIndex;
     models::access::KnownNames m_known;
-    bool m_onlyIdle = false; ///< only rules that match nothing are listed
-    QSet<int> m_about;       ///< rules about the question
+    std::optional<bool> m_allowsEveryone; ///< allow.everyone.if.no.acl.found, if the brokers reveal it.
+    bool m_onlyIdle = false;              ///< only rules that match nothing are listed
+    QSet<int> m_about;                    ///< rules about the question
     QuestionPanel* m_question = nullptr;
     widgets::SegmentedChoice* m_show = nullptr;
     widgets::SearchField* m_search = nullptr;
@@ -94,6 +96,7 @@ private:
     shell::Action* m_open = nullptr;
     shell::Action* m_aboutOnly = nullptr;
     shell::Action* m_export = nullptr;
+    shell::Action* m_import = nullptr;
     shell::Action* m_refreshAction = nullptr;
     changes::ListState m_listState;
     shell::Location m_place;

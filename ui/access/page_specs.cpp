@@ -15,6 +15,7 @@ QList<shell::PageSpec> pageSpecs(models::workbench::Services& services) {
          .commands =
              {{u"access.grant"_s, AccessPage::tr("Give access…"), {}, u"grant allow permission consumer producer"_s},
               {u"access.add"_s, AccessPage::tr("Add ACL")},
+              {u"access.import"_s, AccessPage::tr("Import ACLs…"), {}, u"csv spreadsheet"_s},
               {u"access.question"_s, AccessPage::tr("Check access")}},
          .section = shell::Section::Services,
          .icon = u"access"_s,

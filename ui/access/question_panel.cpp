@@ -1,7 +1,9 @@
 #include "ui/access/question_panel.h"
 
+#include "models/access/acl_admission.h"
 #include "models/access/acl_doubts.h"
 #include "models/access/sentences.h"
+#include "models/access/who_may.h"
 #include "ui/access/prefix_field.h"
 #include "ui/access/verdict_strip.h"
 #include "ui/widgets/label.h"
@@ -124,7 +126,7 @@ void QuestionPanel::setQuestion(const Question& question) {
 
 Question QuestionPanel::question() const {
     Question question;
-    question.principal = models::access::principalOf(m_principal->text());
+    question.principal = models::access::clientPrincipal(m_principal->text());
     question.host = m_host->text().trimmed();
     question.resource = static_cast<AclResource>(m_resource->currentData().toInt());
     question.name = question.resource == AclResource::Cluster ? models::access::kClusterName : m_name->text();
@@ -142,12 +144,21 @@ models::client::AclOperation QuestionPanel::operation() const {
 
 void QuestionPanel::setOperation(models::client::AclOperation operation) { m_strip->setCurrent(operation); }
 
+QList<int> QuestionPanel::relatedRules() const {
+    return rulesAbout(m_evaluator, question(), m_names);
+}
+
 QString QuestionPanel::answer() const { return m_sentence->text(); }
 
 void QuestionPanel::focusQuestion() { m_principal->setFocus(Qt::ShortcutFocusReason); }
 
 void QuestionPanel::reevaluate() {
-    m_decisions = isAsked() ? m_evaluator.decideAll(question()) : QList<models::access::Decision>();
+    const Question asked = question();
+    m_names = namesAskedAbout(m_evaluator, asked, m_known.of(asked.resource));
+    m_decisions.clear();
+    if (isAsked())
+        for (const auto operation : models::access::operationsOf(asked.resource))
+            m_decisions.append(leastAccessTo(m_evaluator, asked, m_names, operation).decision);
     m_strip->setVisible(!m_decisions.isEmpty());
     m_reservation->setVisible(!question().name.isEmpty());
     m_strip->show(m_decisions);
@@ -164,16 +175,16 @@ void QuestionPanel::tell() {
     m_groupNote->setVisible(!note.text.isEmpty());
     m_sentence->setInk(asked.name.isEmpty() ? theme::Ink::Secondary : theme::Ink::Primary);
     if (asked.name.isEmpty())
-        m_sentence->setText(
-            tr("Enter a resource to see who is allowed to use it. Add a principal to see which ACL decides."));
+        m_sentence->setText(tr("Enter a name, or a pattern such as orders.*, to see who is allowed to use it. Add a "
+                               "principal to see which ACL decides."));
     else if (!isAsked() || decision == nullptr)
-        m_sentence->setText(whoMay(m_evaluator, asked));
+        m_sentence->setText(whoMay(m_evaluator, asked, m_names));
     else if (isSuperUser)
         m_sentence->setText(
             tr("%1 is a super user and is allowed to do everything. The results above reflect only the ACLs.")
                 .arg(models::access::shown(asked.principal)));
     else
-        m_sentence->setText(sentenceFor(m_evaluator, asked, *decision));
+        m_sentence->setText(whetherMay(m_evaluator, asked, m_names, decision->operation));
 }
 
 } // namespace ui::access

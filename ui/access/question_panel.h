@@ -34,6 +34,8 @@ public:
     [[nodiscard]] const QList<models::access::Decision>& decisions() const { return m_decisions; }
     [[nodiscard]] models::client::AclOperation operation() const;
     void setOperation(models::client::AclOperation operation);
+    /// The ACLs that bear on the question, as places in the evaluator's rules.
+    [[nodiscard]] QList<int> relatedRules() const;
     [[nodiscard]] QString answer() const;
     void focusQuestion();
 
@@ -47,6 +49,7 @@ private:
     void tell();
     models::access::Evaluator m_evaluator;
     models::access::KnownNames m_known;
+    QStringList m_names; ///< Those that the question is about. A pattern has several.
     QList<models::access::Decision> m_decisions;
     std::optional<QStringList> m_superUsers;
     PrefixField* m_principal;

@@ -1,6 +1,6 @@
 #include "ui/access/rule_dialog.h"
 
-#include "models/access/acl_doubts.h"
+#include "models/access/acl_admission.h"
 #include "models/access/alter_acls.h"
 #include "ui/access/pattern_field.h"
 #include "ui/access/prefix_field.h"
@@ -45,7 +45,7 @@ RuleDialog::RuleDialog(const Facts& facts, const std::optional<AclRule>& edited,
         if (!problem(rules).isEmpty())
             return;
         models::access::AlterAcls change{rules, {}};
-        if (m_edited && !rules.contains(*m_edited))
+        if (m_edited) // The plan keeps it if it is among the new ones.
             change.remove.append(*m_edited);
         emit requested(change);
     });
@@ -147,14 +147,17 @@ QString RuleDialog::problem(const QList<AclRule>& rules) const {
     if (rules.isEmpty())
         return tr("Choose at least one operation.");
     int fresh = 0;
+    bool keepsEdited = false;
     for (const auto& rule : rules) {
         if (rule.name.isEmpty())
             return tr("Enter a name, or choose “all names”.");
-        if (rule.pattern == models::client::AclPattern::Prefixed && rule.name == models::access::kWildcard)
-            return tr("This matches only names that start with “*”. For all names choose “all names”.");
-        fresh += m_facts.rules.contains(rule) ? 0 : 1;
+        const auto stored = models::access::admitted(rule, m_facts.dialect);
+        if (!stored)
+            return tr("This ACL cannot work: %1.").arg(stored.error().why);
+        fresh += m_facts.rules.contains(*stored) ? 0 : 1;
+        keepsEdited = keepsEdited || m_edited == *stored;
     }
-    if (fresh == 0 && (!m_edited || rules.contains(*m_edited)))
+    if (fresh == 0 && (!m_edited || keepsEdited))
         return m_edited ? tr("No change.") : tr("This ACL already exists.");
     return {};
 }
@@ -168,13 +171,13 @@ void RuleDialog::check() {
             sentences.append(tr("and %n more", nullptr, static_cast<int>(rules.size()) - kSummaryMax));
             break;
         }
-        sentences.append(models::access::sentenceOf(rule));
+        sentences.append(models::access::sentenceOf(models::access::admitted(rule, m_facts.dialect).value_or(rule)));
     }
     m_summary->setText(wrong.isEmpty() ? sentences.join(u'\n') : QString());
     // Before anything was written it is a hint of what comes first, not a complaint.
     const bool atRest = m_principal->text().isEmpty() && !m_principal->isModified();
-    m_problem->setInk(wrong.isEmpty() ? theme::Ink::Warn : atRest ? theme::Ink::Secondary : theme::Ink::Bad);
-    m_problem->setText(wrong.isEmpty() ? models::access::topicNameDoubt(rules.first()) : wrong);
+    m_problem->setInk(atRest ? theme::Ink::Secondary : theme::Ink::Bad);
+    m_problem->setText(wrong);
     m_do->setEnabled(wrong.isEmpty());
 }
 

@@ -1,6 +1,7 @@
 #pragma once
 // The form for single ACLs. It says in words what it would add, and asks for a plan.
 
+#include "models/access/acl_admission.h"
 #include "models/access/alter_acls.h"
 #include "models/access/effects.h"
 #include "models/operations/change.h"
@@ -28,6 +29,8 @@ public:
         QList<models::client::AclRule> rules; ///< that are there
         models::access::KnownNames known;
         QStringList principals; ///< offered
+        /// It admits whatever only the brokers can judge, which the plan then does.
+        models::access::AclDialect dialect = {.honorsSubnets = true};
     };
     /// `edited`: the rule that the new ones take the place of; without one, rules are added, and the form begins with `start`.
     RuleDialog(const Facts& facts, const std::optional<models::client::AclRule>& edited, const models::client::AclRule& start, QWidget* near);

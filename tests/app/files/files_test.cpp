@@ -23,6 +23,7 @@ struct Writer {
 };
 
 const std::array kWriters{
+    Writer{"acl export --output", "acl export -o out", "acl export -o out", "work", "work"},
     Writer{"group export --output", "group export billing -o out", "group export billing -o out", "work", "work"},
     Writer{"state export --output", "state export -o out", "state export -o out", "work", "work"},
     Writer{"state plan --output", "state plan ../state.yaml -o out", "state plan ../state.yaml -o out", "work", "work"},

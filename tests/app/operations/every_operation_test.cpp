@@ -43,10 +43,10 @@ namespace {
 constexpr int kPatienceMs = 60'000;
 
 /// The operations for which pages call openOperationForm().
-const QStringList kWithGeneratedForm{u"backup create"_s,        u"backup restore"_s,    u"backup open"_s,
-                                     u"backup prune"_s,         u"group create"_s,      u"mirror fail-back"_s,
-                                     u"partition reassign"_s,   u"partition balance"_s, u"partition assign"_s,
-                                     u"topic failure-headers"_s};
+const QStringList kWithGeneratedForm{u"acl import"_s,       u"backup create"_s,        u"backup restore"_s,
+                                     u"backup open"_s,      u"backup prune"_s,         u"group create"_s,
+                                     u"mirror fail-back"_s, u"partition reassign"_s,   u"partition balance"_s,
+                                     u"partition assign"_s, u"topic failure-headers"_s};
 
 /// A change whose author forgot to declare it, and whose fromJson() drops a field.
 struct Forgetful {
@@ -168,6 +168,8 @@ class EveryOperationTest : public QObject {
         write(u"first.avsc"_s, R"({"type":"record","name":"Order","fields":[]})");
         write(u"schema.avsc"_s, R"({"type":"record","name":"Order","fields":[{"name":"n","type":"int","default":0}]})");
         write(u"moves.json"_s, R"({"version":1,"partitions":[{"topic":"orders","partition":0,"replicas":[2,3]}]})");
+        write(u"acls.csv"_s, "Principal,ResourceType,PatternType,ResourceName,Operation,PermissionType,Host\n"
+                             "User:alice,TOPIC,LITERAL,payments,DESCRIBE_CONFIGS,ALLOW,*\n");
         write(u"password.txt"_s, "correct horse battery\n");
         write(u"webhook.url"_s, "https://hooks.example.org/horse\n");
         tests::prepareState();

@@ -121,15 +121,15 @@ private slots:
     void refusesWhatCannotBe() {
         const auto good = rule(u"User:a"_s, AclOperation::Read, u"orders"_s);
         auto bad = good;
-        bad.principal = u"alice"_s;
+        bad.principal = u"User:"_s;
         QVERIFY(planned(AlterAcls{{bad}, {}}).error().code == ErrorCode::Invalid);
         bad = good;
         bad.name.clear();
         QVERIFY(planned(AlterAcls{{bad}, {}}).error().code == ErrorCode::Invalid);
         bad = good;
         bad.name = u"*"_s;
-        bad.pattern = AclPattern::Prefixed; // Kafka stores this one, so a state file may have it.
-        QVERIFY(planned(AlterAcls{{bad}, {}}).value().warnings.join(u' ').contains(u"start with a star"));
+        bad.pattern = AclPattern::Prefixed;
+        QVERIFY(planned(AlterAcls{{bad}, {}}).error().why.contains(u"start with a star"));
         QVERIFY(planned(AlterAcls{{}, {good}}).error().code == ErrorCode::NotFound);
         QVERIFY(planned(AlterAcls{}).error().code == ErrorCode::Invalid);
         m_cluster->rules = {good};

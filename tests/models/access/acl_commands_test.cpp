@@ -67,8 +67,8 @@ private slots:
         QVERIFY(m_cluster->rules.size() == 2 && !m_cluster->rules.contains(legacy));
         QVERIFY(m_rig->run("acl remove", both)->seen);
         QVERIFY(m_cluster->rules.isEmpty());
-        for (const char* name : {"orders,", "orders payments", "orders*", ".."})
-            QVERIFY2(!m_rig->change("acl add", {{"principal", "shop"}, {"topic", name}, {"operation", "Read"}}), name);
+        for (const char* name : {"orders,", "orders payments", "or*ders", ".."})
+            QVERIFY2(!m_rig->plan("acl add", {{"principal", "shop"}, {"topic", name}, {"operation", "Read"}}), name);
     }
 
     void aPresetCoversEveryName() {
@@ -126,8 +126,8 @@ private slots:
                                {{"principal", "a"}, {"preset", "admin"}, {"topic", "orders"}},
                                {{"principal", "a"}, {"preset", "producer"}, {"topic", "orders"}, {"deny", "true"}}};
         for (const auto& arguments : all) {
-            const auto change = m_rig->change("acl add", arguments);
-            QVERIFY(!change && change.error().code == ErrorCode::Invalid);
+            const auto plan = m_rig->plan("acl add", arguments);
+            QVERIFY(!plan && plan.error().code == ErrorCode::Invalid);
         }
     }
 

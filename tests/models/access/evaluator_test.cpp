@@ -1,6 +1,4 @@
-// Allowed or denied, and by which rule: by hand for what people ask, and side by side with the embedded broker's authorizer for everything else.
-#include "embedded-broker/base/random.h"
-#include "embedded-broker/security/authorizer.h"
+// Allowed or denied, and by which rule. tests/compatibility/workbench/acls.py compares the answers with real brokers.
 #include "models/access/evaluator.h"
 #include "tests/support/test_registry.h"
 
@@ -14,7 +12,6 @@ using client::AclPattern;
 using client::AclPermission;
 using client::AclResource;
 using client::AclRule;
-namespace security = broker::security;
 
 namespace {
 
@@ -29,18 +26,6 @@ AclRule deny(const QString& user, AclOperation operation, const QString& name, A
 AclRule from(AclRule rule, const QString& host) {
     rule.host = host;
     return rule;
-}
-
-security::Acl native(const AclRule& rule) {
-    return {static_cast<security::ResourceType>(rule.resource), rule.name.toStdString(), static_cast<security::PatternType>(rule.pattern), rule.principal.toStdString(), rule.host.toStdString(),
-        static_cast<security::Operation>(rule.operation), static_cast<security::Permission>(rule.permission)};
-}
-
-broker::Uuid uuid(int n) {
-    broker::Uuid id;
-    id.bytes[14] = static_cast<std::uint8_t>(n >> 8);
-    id.bytes[15] = static_cast<std::uint8_t>(n);
-    return id;
 }
 
 } // namespace
@@ -130,58 +115,14 @@ private slots:
         QCOMPARE(principalOf(u":"_s), u"User::"_s);
         QCOMPARE(principalOf({}), QString());
     }
-    /// Whatever the rules are: what the window says is what a broker does.
-    void agreesWithTheBroker() {
-        const auto random = broker::makeSeededRandom(4711);
-        const QStringList names{u"a"_s, u"ab"_s, u"abc"_s, u"b"_s, u"*"_s, u"kafka-cluster"_s};
-        const QStringList hosts{u"*"_s, u"10.0.0.1"_s, u"10.0.0.2"_s};
-        const auto pick = [&](const auto& list) { return list[static_cast<qsizetype>(random->below(static_cast<std::uint64_t>(list.size())))]; };
-        const security::Authorizer authorizer({.superUsers = {}, .allowEveryoneIfNoAclFound = false});
-        int allowed = 0, denied = 0;
-        for (int round = 0; round < 600; ++round) {
-            QList<AclRule> rules;
-            security::AclSet acls;
-            const int count = static_cast<int>(random->below(14));
-            for (int i = 0; i < count; ++i) {
-                const auto resource = pick(resourceTypes());
-                QList<AclOperation> operations = operationsOf(resource);
-                operations.append(AclOperation::All);
-                const AclRule rule{resource, pick(names), random->below(3) == 0 ? AclPattern::Prefixed : AclPattern::Literal, random->below(4) == 0 ? u"User:*"_s : u"User:u%1"_s.arg(random->below(2)),
-                    pick(hosts), pick(operations), random->below(4) == 0 ? AclPermission::Deny : AclPermission::Allow};
-                rules.append(rule);
-                acls.add(uuid(i + 1), native(rule));
-            }
-            const Evaluator evaluator(rules);
-            for (int i = 0; i < 40; ++i) {
-                const auto resource = pick(resourceTypes());
-                const Question question{u"User:u%1"_s.arg(random->below(3)), random->below(2) == 0 ? u"10.0.0.1"_s : u"10.9.9.9"_s, resource, pick(names)};
-                for (const auto& decision : evaluator.decideAll(question)) {
-                    const bool may = authorizer.authorize(acls, question.principal.toStdString(), question.host.toStdString(), static_cast<security::Operation>(decision.operation),
-                        static_cast<security::ResourceType>(resource), question.name.toStdString());
-                    QCOMPARE(decision.verdict == Verdict::Allowed, may);
-                    allowed += may ? 1 : 0;
-                    denied += decision.verdict == Verdict::Denied ? 1 : 0;
-                    // The rule that is named says so itself.
-                    QCOMPARE(decision.rule >= 0, decision.verdict != Verdict::NoRule);
-                    if (decision.rule >= 0)
-                        QVERIFY((rules[decision.rule].permission == AclPermission::Allow) == (decision.verdict == Verdict::Allowed) && includes(rules[decision.rule], decision.operation)
-                            && covers(rules[decision.rule], resource, question.name));
-                }
-            }
-        }
-        QVERIFY2(allowed > 300 && denied > 300, qPrintable(u"%1 allowed, %2 denied"_s.arg(allowed).arg(denied)));
-    }
-    void hasTheBrokersOperations() {
-        for (const auto resource : resourceTypes()) {
-            QList<int> ours, theirs;
-            for (const auto operation : operationsOf(resource))
-                ours.append(static_cast<int>(operation));
-            for (const auto operation : security::operationsOf(static_cast<security::ResourceType>(resource)))
-                theirs.append(static_cast<int>(operation));
-            std::sort(ours.begin(), ours.end());
-            std::sort(theirs.begin(), theirs.end());
-            QCOMPARE(ours, theirs);
-        }
+    void aSubnetIsJudgedAsAWhole() {
+        const QList rules{from(allow(u"a"_s, AclOperation::Read, u"t"_s), u"10.0.0.0/8"_s),
+                          from(deny(u"a"_s, AclOperation::Read, u"t"_s), u"10.0.0.0/24"_s),
+                          from(allow(u"a"_s, AclOperation::Read, u"t"_s), u"localhost"_s)};
+        const Question question{u"User:a"_s, {}, AclResource::Topic, u"t"_s};
+        QCOMPARE(Evaluator(rules, {.honorsSubnets = true}).decide(question, AclOperation::Read).hostsThatDiffer,
+                 QStringList{u"10.0.0.0/8"_s});
+        QCOMPARE(Evaluator(rules).decide(question, AclOperation::Read).hostsThatDiffer, QStringList());
     }
 };
 

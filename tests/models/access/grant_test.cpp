@@ -1,5 +1,4 @@
 // Giving access as one change, and the doubts about single ACLs, on a cluster that is made up.
-#include "models/access/acl_doubts.h"
 #include "models/access/grant_access.h"
 #include "tests/support/operation_rig.h"
 #include "tests/support/ruled_cluster.h"
@@ -194,19 +193,20 @@ private slots:
             QVERIFY(m_rig->plan(GrantAccess{request}).error().code == ErrorCode::Invalid);
     }
 
-    void aNameThatNoTopicCanHaveIsQuestioned() {
-        const auto refusalOf = [this](const QString& name, const char* prefixed) {
-            const auto change = m_rig->change(
-                "acl add", {{"principal", "alice"}, {"topic", name}, {"operation", "Read"}, {"prefixed", prefixed}});
-            return change ? QString() : change.error().why;
-        };
-        for (const auto& name : {u"orders "_s, u"orders*"_s, u"orders,"_s, u".."_s, u"bestellungen-ä"_s}) {
-            QVERIFY2(refusalOf(name, "false").contains(u"No topic can be named"), qPrintable(name));
-            QCOMPARE(review({u"alice"_s, name, false, true}).warnings.filter(u"No topic can"_s).size(), 1);
+    void aNameThatNoTopicCanHaveIsRefused() {
+        for (const auto& name : {u"orders "_s, u"or*ders"_s, u"orders,"_s, u".."_s, u"bestellungen-ä"_s}) {
+            const auto added = m_rig->plan("acl add", {{"principal", "alice"}, {"topic", name}, {"operation", "Read"}});
+            QVERIFY2(!added && added.error().code == ErrorCode::Invalid, qPrintable(name));
+            const auto granted = m_rig->plan(GrantAccess{{u"alice"_s, name, false, true}});
+            QVERIFY2(!granted && granted.error().code == ErrorCode::Invalid, qPrintable(name));
         }
-        QVERIFY(refusalOf(u"orders*"_s, "true").contains(u"No topic name can begin with"));
         for (const auto& name : {u"orders"_s, u"*"_s, u"A.b_c-1"_s})
-            QVERIFY(!warningsOfAdding(name).contains(u"No topic"));
+            QVERIFY(!warningsOfAdding(name).contains(u"match"));
+    }
+
+    void aCertificateGetsTheNameThatKafkaUses() {
+        QCOMPARE(review({u"CN=alice, O=Shop"_s, u"orders"_s, false, true}).acls.add.first().principal,
+                 u"User:CN=alice,O=Shop"_s);
     }
 
     void aSingleReadAclSaysWhatElseIsMissing() {

@@ -143,13 +143,18 @@ private slots:
         VERIFY_EXIT(samsa(u"state apply - -c dev --plan --prune --kind settings"_s, file), 0);
     }
 
+    void anAclThatMatchesNobodyIsAnObstacle() {
+        for (const QByteArray rest : {"name: '*', pattern: prefixed", "name: 'g-*'", "name: g, host: localhost"}) {
+            const QByteArray file =
+                "acls:\n  - {principal: 'User:x', resource: group, operations: [Read], " + rest + "}\n";
+            const auto refused = apply(file);
+            QVERIFY2(refused.code != 0 && refused.err.contains("This ACL cannot work"), refused.err.constData());
+        }
+    }
+
     void whatTemplatesAndOtherToolsWriteIsApplied() {
-        const QByteArray file = "topics: {helm: {config: {retention.ms: 6.048e+08, max.message.bytes: 5.54288E6}}}\n"
-                                "acls:\n  - {principal: 'User:x', resource: group, name: '*', pattern: prefixed, "
-                                "operations: [Read]}\n";
-        const auto applied = apply(file);
-        VERIFY_EXIT(applied, 0);
-        QVERIFY2(applied.out.contains("only names that start with a star"), applied.out.constData());
+        const QByteArray file = "topics: {helm: {config: {retention.ms: 6.048e+08, max.message.bytes: 5.54288E6}}}\n";
+        VERIFY_EXIT(apply(file), 0);
         const QByteArray plain = QByteArray(file).replace("6.048e+08", "604800000").replace("5.54288E6", "5542880");
         QTRY_COMPARE_WITH_TIMEOUT(drift(plain, u"-c dev --ignore-unlisted"_s), QString(), kPatienceMs);
         VERIFY_EXIT(apply("topics: {helm: {config: {retention.ms: 1.5e+00}}}\n"), 2);

@@ -18,6 +18,7 @@
 #include <QCheckBox>
 #include <QComboBox>
 #include <QCompleter>
+#include <QFileDialog>
 #include <QLineEdit>
 #include <QSignalSpy>
 
@@ -142,6 +143,8 @@ private slots:
         fieldNamed<QLineEdit>(*panel, u"Name of the resource"_s)->setText(u"orders"_s);
         QCOMPARE(panel->answer(), u"Read: everyone, User:cron, User:shop, but not User:guest\n"
                                   "Write: User:cron (from some hosts), User:shop"_s);
+        fieldNamed<QLineEdit>(*panel, u"Name of the resource"_s)->setText(u"pay*"_s);
+        QVERIFY2(panel->answer().contains(u"Write: User:other (only payments)"), qPrintable(panel->answer()));
         panel->setSuperUsers(QStringList{u"User:admin"_s});
         fieldNamed<QLineEdit>(*panel, u"Principal"_s)->setText(u"admin"_s);
         QVERIFY(panel->answer().startsWith(u"User:admin is a super user"));
@@ -247,6 +250,33 @@ private slots:
         QTRY_VERIFY(dialogOver(rig.window));
         QVERIFY(press(*dialogOver(rig.window), u"Add ACL"_s));
         QTRY_COMPARE(rig.cluster->acls()->size(), 1);
+    }
+
+    void theFormRefusesAnAclThatMatchesNobody() {
+        Rig rig;
+        QVERIFY(rig.show());
+        QVERIFY(trigger(rig.context, "access.add"));
+        auto* form = dialogOver(rig.window);
+        fieldNamed<QLineEdit>(*form, u"Principal"_s)->setText(u"alice"_s);
+        fieldNamed<QLineEdit>(*form, u"Name of the resource"_s)->setText(u"orders"_s);
+        fieldNamed<QLineEdit>(*form, u"Host"_s)->setText(u"localhost"_s);
+        QVERIFY(!press(*form, u"Show the plan"_s));
+        fieldNamed<QLineEdit>(*form, u"Host"_s)->setText(u"127.0.0.1"_s);
+        QVERIFY(press(*form, u"Show the plan"_s));
+        QTRY_VERIFY(dialogOver(rig.window) && dialogOver(rig.window)->accessibleName() == u"Add ACL for User:alice"_s);
+    }
+
+    void theListedAclsAreExported() {
+        Rig rig;
+        rig.cluster->rules = {topicRule(u"User:a"_s, AclOperation::Read, u"orders"_s)};
+        QVERIFY(rig.show());
+        QVERIFY(trigger(rig.context, "access.export"));
+        auto* dialog = rig.window.findChild<QFileDialog*>();
+        QFile file(rig.directory.filePath(u"acls.csv"_s));
+        emit dialog->fileSelected(file.fileName());
+        QTRY_VERIFY(!rig.context.posted.isEmpty());
+        QVERIFY(file.open(QIODevice::ReadOnly) &&
+                file.readAll().endsWith("\nUser:a,TOPIC,LITERAL,orders,READ,ALLOW,*\n"));
     }
 
     void aLinkOpensTheSentenceOnce() {
