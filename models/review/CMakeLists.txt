@@ -1,7 +1,7 @@
 samsa_qt_library(models_review
   OPERATIONS list_findings.cpp fix_finding.cpp accept_finding.cpp
   SOURCES
-    check_access.cpp
+    access_facts.cpp check_access.cpp check_wide_access.cpp
 
     check_availability.cpp check_outages.cpp replica_layout.cpp
 

@@ -84,7 +84,9 @@ struct Facts {
     /// False if the cluster said that it has no authorizer. `acls` is then an empty list.
     bool hasAuthorizer = true;
     Result<QList<client::AclRule>> acls = notRead();
+    bool honorsSubnets = false; ///< Whether the host of an ACL may be a subnet. It is read only if one is.
     Result<QList<client::ScramUser>> users = notRead();
+    QString login = {}; ///< The name under which the review has logged in, or an empty text.
 
     /// Returns null if the topic's settings could not be read.
     [[nodiscard]] const Settings* settingsOf(const QString& topic) const;

@@ -1,7 +1,9 @@
 #include "models/review/read_facts.h"
 
 #include "models/access/access_reads.h"
+#include "models/access/broker_security.h"
 #include "models/changes/cluster_reads.h"
+#include "models/changes/principal.h"
 #include "models/review/open_clients.h"
 #include "models/review/read_groups.h"
 #include "models/review/text.h"
@@ -97,8 +99,13 @@ Result<QHash<QString, Settings>> readSettingsOfTopics(wire::MaintenanceClient& c
     return answers.result(Text::tr("the topics' settings"));
 }
 
-void readAccessFacts(operations::Context& context, Facts& facts) {
-    const auto acls = access::readAcls(context);
+void readAccessFacts(operations::Context& context, wire::AdminClient& admin, Facts& facts) {
+    auto acls = access::readAcls(context);
+    if (const auto honors = access::readHonorsSubnets(admin, acls.value_or(QList<client::AclRule>())))
+        facts.honorsSubnets = *honors;
+    else
+        acls = std::unexpected(honors.error());
+    facts.login = changes::principalOf(context.cluster().config);
     facts.hasAuthorizer = acls || acls.error().kafkaCode != wire::kSecurityDisabled;
     if (facts.hasAuthorizer)
         facts.acls = explained(acls, Text::tr("the ACLs"));
@@ -138,7 +145,7 @@ void readIndependentParts(const operations::Context& context, wire::AdminClient&
     std::vector<std::future<void>> tasks;
     const auto start = [&tasks](auto work) { tasks.push_back(std::async(std::launch::async, std::move(work))); };
     start([&, own = context]() mutable { readGroupsAndUses(own, clients, facts); });
-    start([&, own = context]() mutable { readAccessFacts(own, facts); });
+    start([&, own = context]() mutable { readAccessFacts(own, admin, facts); });
     start([&, own = context]() mutable { facts.topicVisibility = changes::topicVisibility(own); });
     start([&] { facts.registeredBrokers = explained(maintenance.registeredBrokers(), Text::tr("all brokers")); });
     start([&] { facts.quorum = explained(maintenance.quorum(), Text::tr("the controller quorum")); });

@@ -1,5 +1,6 @@
 samsa_test(models_review_test LABEL unit
   SOURCES
+    access_test.cpp
     availability_test.cpp
     consumers_test.cpp
     facts_builder.cpp

@@ -1,0 +1,99 @@
+#include "models/review/access_facts.h"
+
+#include "models/review/text.h"
+
+namespace models::review {
+
+using namespace Qt::StringLiterals;
+using client::AclOperation;
+using client::AclResource;
+using client::AclRule;
+
+namespace {
+
+access::BrokerSecurity securityOf(const Facts& facts) {
+    const bool isKnown = facts.brokerSettings && !facts.brokerSettings->isEmpty();
+    return access::brokerSecurityIn(
+        isKnown ? facts.brokerSettings->first().entries.values() : QList<client::ConfigEntry>(), {}, {});
+}
+
+bool allowsAnyOf(const AclRule& rule, const QList<AclOperation>& operations) {
+    return std::ranges::any_of(operations, [&rule](AclOperation each) { return access::includes(rule, each); });
+}
+
+} // namespace
+
+AccessFacts::AccessFacts(const Facts& facts)
+    : m_facts(facts)
+    , m_security(securityOf(facts))
+    , m_evaluator(*facts.acls,
+                  {m_security.superUsers.value_or(QStringList()), m_security.allowsEveryone, facts.honorsSubnets}) {
+    for (const auto& principal : m_evaluator.settings().superUsers)
+        m_administrators.insert(principal);
+    if (!facts.login.isEmpty())
+        m_administrators.insert(u"User:"_s + facts.login);
+    for (const auto& rule : *facts.acls)
+        if (rule.operation == AclOperation::ClusterAction && rule.permission == client::AclPermission::Allow &&
+            rule.principal != access::kAnyUser)
+            m_administrators.insert(rule.principal);
+}
+
+access::AclDialect AccessFacts::dialectOf(const AclRule& rule) const {
+    return {m_facts.honorsSubnets, rule.isGlob, m_security.hasOnlyUsers};
+}
+
+QString AccessFacts::whyIneffective(AclRule rule) const {
+    rule.operation = AclOperation::All;
+    return access::whyIneffective(rule, dialectOf(rule));
+}
+
+bool AccessFacts::isWide(const AclRule& rule) const {
+    using enum AclOperation;
+    if (rule.permission != client::AclPermission::Allow || isAdministrator(rule.principal))
+        return false;
+    const bool isForAnyone =
+        (rule.principal == access::kAnyUser || rule.principal == u"User:ANONYMOUS") && rule.host == access::kWildcard;
+    const bool isForAllTopics = rule.resource == AclResource::Topic && access::isWildcard(rule);
+    const bool isTooMuch = (isForAllTopics && allowsAnyOf(rule, {Read, Write, Delete, Alter, AlterConfigs})) ||
+                           (rule.resource == AclResource::Cluster && allowsAnyOf(rule, {Alter, AlterConfigs})) ||
+                           (isForAnyone && rule.resource != AclResource::TransactionalId &&
+                            allowsAnyOf(rule, {Write, Delete, Alter, AlterConfigs, ClusterAction}));
+    return isTooMuch && whyIneffective(rule).isEmpty();
+}
+
+QList<access::GroupWork> AccessFacts::work(bool withStopped) const {
+    QList<access::GroupWork> all;
+    for (const auto& group : m_facts.groups.value_or(QList<GroupFacts>())) {
+        client::GroupDescription description;
+        description.id = group.listing.id;
+        description.members = group.members;
+        if (group.members.isEmpty() && (withStopped || group.isCommitting))
+            description.members.emplaceBack();
+        for (auto& member : description.members)
+            if (member.assignment.isEmpty())
+                member.assignment = group.commits.keys();
+        all += access::workOf(description);
+    }
+    return all;
+}
+
+PlainTable aclTable(const QList<AclRule>& rules) {
+    PlainTable table{{{u"acl"_s, Text::tr("ACL")}}};
+    for (const auto& rule : rules)
+        table.rows.append({QString::number(table.rows.size()), {{access::sentenceOf(rule)}}});
+    return table;
+}
+
+QStringList subjectsOfAcls(const QList<AclRule>& rules) {
+    QStringList subjects;
+    for (const auto& rule : rules)
+        subjects.append(rule.principal);
+    for (const auto& rule : rules)
+        if (rule.pattern == client::AclPattern::Literal && !access::isWildcard(rule) &&
+            rule.resource != AclResource::Cluster)
+            subjects.append(rule.name);
+    subjects.removeDuplicates();
+    return subjects;
+}
+
+} // namespace models::review

@@ -1,0 +1,150 @@
+// The checks of access, with the harmless ACLs that look like their risks.
+#include "models/access/alter_acls.h"
+#include "models/access/evaluator.h"
+#include "tests/models/review/facts_builder.h"
+#include "tests/support/test_registry.h"
+
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+
+namespace models::review {
+
+class AccessReviewTest : public QObject {
+    Q_OBJECT
+    using Operation = client::AclOperation;
+    using Resource = client::AclResource;
+
+    static client::AclRule acl(const QString& user, Operation operation, const QString& name,
+                               Resource resource = Resource::Topic) {
+        return {resource, name, client::AclPattern::Literal, u"User:"_s + user, u"*"_s, operation};
+    }
+    /// Only `orders` is being written, and only `billing` reads anything.
+    static FactsBuilder cluster(const QList<client::AclRule>& acls) {
+        FactsBuilder built;
+        for (const auto& topic : {u"orders"_s, u"payments"_s, u"quiet"_s}) {
+            built.topic(topic);
+            built.facts.uses[topic].lastWriteMs = {kTestNowMs - (topic == u"orders" ? 1000 : 3 * kTestDayMs), {}};
+        }
+        built.group(u"billing"_s, {{{u"payments"_s, 0}, 0}}, 1);
+        built.setOnBrokers(u"super.users"_s, u"User:root"_s);
+        built.facts.login = u"me"_s;
+        built.facts.acls = acls;
+        built.facts.users = QList<client::ScramUser>{{u"ana"_s, {}}, {u"ben"_s, {}}};
+        return built;
+    }
+    static QList<Finding> findingsOf(const FactsBuilder& built) { return review(built.facts, accessChecks()).findings; }
+    static QStringList idsOf(const FactsBuilder& built) {
+        QStringList ids;
+        for (const auto& finding : findingsOf(built))
+            ids.append(finding.id());
+        ids.sort();
+        return ids;
+    }
+    static access::Evaluator applyFixes(FactsBuilder& built) {
+        for (const auto& finding : findingsOf(built))
+            if (const auto* change = finding.fix.change.as<access::AlterAcls>()) {
+                built.facts.acls->removeIf([change](const auto& rule) { return change->remove.contains(rule); });
+                built.facts.acls->append(change->add);
+            }
+        return access::Evaluator(*built.facts.acls);
+    }
+    static bool may(const access::Evaluator& evaluator, const QString& user, Operation operation,
+                    const QString& topic) {
+        return evaluator.allows({u"User:"_s + user, {}, Resource::Topic, topic}, operation);
+    }
+
+private slots:
+    void harmlessAclsAreNotReported() {
+        auto future = acl(u"ana"_s, Operation::All, u"later."_s);
+        future.pattern = client::AclPattern::Prefixed;
+        const auto built =
+            cluster({future, acl(u"root"_s, Operation::All, u"*"_s), acl(u"me"_s, Operation::All, u"*"_s),
+                     acl(u"ben"_s, Operation::Describe, u"*"_s), acl(u"*"_s, Operation::Describe, u"*"_s),
+                     acl(u"*"_s, Operation::Read, u"quiet"_s), acl(u"ana"_s, Operation::Read, u"*"_s, Resource::Group),
+                     acl(u"ben"_s, Operation::Read, u"monthly"_s, Resource::Group),
+                     acl(u"CN=web,O=Shop"_s, Operation::Write, u"orders"_s),
+                     acl(u"ana"_s, Operation::Create, u"made"_s), acl(u"ana"_s, Operation::Write, u"made"_s),
+                     acl(u"node"_s, Operation::ClusterAction, access::kClusterName, Resource::Cluster),
+                     acl(u"node"_s, Operation::All, u"*"_s), acl(u"plain"_s, Operation::Read, u"payments"_s),
+                     acl(u"plain"_s, Operation::Read, u"billing"_s, Resource::Group)});
+        QCOMPARE(idsOf(built), QStringList());
+    }
+
+    void aWideRightIsNarrowedToWhatMayBeRunning() {
+        auto built = cluster({acl(u"ana"_s, Operation::All, u"*"_s),
+                              acl(u"ana"_s, Operation::Read, u"billing"_s, Resource::Group),
+                              acl(u"ana"_s, Operation::Alter, access::kClusterName, Resource::Cluster)});
+        QCOMPARE(idsOf(built), QStringList{u"wide-access:User:ana"_s});
+        const auto after = applyFixes(built);
+        QCOMPARE(idsOf(built), QStringList());
+        QVERIFY(may(after, u"ana"_s, Operation::Read, u"payments"_s) &&
+                may(after, u"ana"_s, Operation::Write, u"orders"_s));
+        QVERIFY(!may(after, u"ana"_s, Operation::Write, u"quiet"_s) &&
+                !may(after, u"ana"_s, Operation::Delete, u"orders"_s));
+    }
+
+    void aRightForEveryoneGoesToThoseWhoMayUseIt() {
+        auto built = cluster(
+            {acl(u"*"_s, Operation::All, u"*"_s), acl(u"ben"_s, Operation::Read, u"billing"_s, Resource::Group)});
+        QCOMPARE(idsOf(built), QStringList{u"wide-access:User:*"_s});
+        QCOMPARE(findingsOf(built).first().severity, Severity::Severe);
+        const auto after = applyFixes(built);
+        QCOMPARE(idsOf(built), QStringList());
+        QVERIFY(may(after, u"ben"_s, Operation::Read, u"payments"_s) &&
+                may(after, u"ana"_s, Operation::Write, u"orders"_s));
+        QVERIFY(!may(after, u"ana"_s, Operation::Read, u"payments"_s) &&
+                !may(after, u"new"_s, Operation::Write, u"orders"_s));
+    }
+
+    void nothingIsNarrowedWhileGroupsMayBeHidden() {
+        auto built = cluster({acl(u"ana"_s, Operation::All, u"*"_s)});
+        built.facts.groupVisibility = Certainty::atLeast(u"broker 2 does not answer"_s);
+        QVERIFY(!findingsOf(built).first().fix.change);
+    }
+
+    void eachLeftoverIsReportedOnce() {
+        auto built =
+            cluster({acl(u"gone"_s, Operation::Read, u"orders"_s), acl(u"gone"_s, Operation::Read, u"old"_s),
+                     acl(u"ana"_s, Operation::Read, u"deleted"_s), acl(u"ana"_s, Operation::Read, u"orders"_s)});
+        QCOMPARE(idsOf(built), (QStringList{u"acl-without-topic"_s, u"acl-without-user:User:gone"_s}));
+        QCOMPARE(built.findings(u"acl-without-topic"_s).first().subjects, QStringList{u"deleted"_s});
+        auto hidden = built;
+        hidden.facts.topicVisibility = Certainty::atLeast(u"topics are hidden"_s);
+        hidden.setOnBrokers(u"ssl.principal.mapping.rules"_s, u"RULE:^CN=(.*?),.*$/$1/"_s);
+        QCOMPARE(idsOf(hidden), QStringList());
+        applyFixes(built);
+        QCOMPARE(*built.facts.acls, QList{acl(u"ana"_s, Operation::Read, u"orders"_s)});
+    }
+
+    void aDenialIsCorrectedUnlessThatStopsAGroup() {
+        auto denial = acl(u"ana"_s, Operation::Read, u"ord*"_s);
+        denial.permission = client::AclPermission::Deny;
+        auto built =
+            cluster({denial, acl(u"ana"_s, Operation::Read, u"orders"_s), acl(u"ana"_s, Operation::Read, u"payments"_s),
+                     acl(u"ana"_s, Operation::Read, u"billing"_s, Resource::Group)});
+        QCOMPARE(idsOf(built), QStringList{u"ineffective-acl:deny"_s});
+        auto stopping = built;
+        stopping.facts.acls->first().name = u"pay*"_s;
+        const Fix refused = findingsOf(stopping).first().fix;
+        QVERIFY(!refused.change && refused.sentence.contains(u"billing"));
+        QVERIFY(!may(applyFixes(built), u"ana"_s, Operation::Read, u"orders"_s));
+    }
+
+    void topicsThatNoAclProtectsAreReported() {
+        auto built = cluster({acl(u"ana"_s, Operation::Read, u"orders"_s)});
+        built.setOnBrokers(u"allow.everyone.if.no.acl.found"_s, u"true"_s);
+        QCOMPARE(built.findings(u"open-access"_s).value(0).subjects, (QStringList{u"payments"_s, u"quiet"_s}));
+        auto plain = cluster({});
+        plain.facts.hasAuthorizer = false;
+        QCOMPARE(idsOf(plain), QStringList{u"open-access"_s});
+        plain.facts.isLocal = true;
+        QCOMPARE(idsOf(plain), QStringList());
+    }
+};
+
+} // namespace models::review
+
+using models::review::AccessReviewTest;
+SAMSA_TEST(AccessReviewTest)
+#include "access_test.moc"
