@@ -4,7 +4,7 @@ samsa_qt_library(models_maintenance
     cancel_moves.cpp throttle_moves.cpp elect_leaders.cpp move_to_directory.cpp unregister_broker.cpp
     list_quotas.cpp alter_quota.cpp list_transactions.cpp abort_transaction.cpp
   SOURCES abort_hanging_transaction.cpp broker_report.cpp broker_summary.cpp broker_tables.cpp cluster_lookup.cpp move_plan.cpp
-    move_progress.cpp partition_text.cpp placement.cpp quotas.cpp setting_differences.cpp stop_forecast.cpp
+    move_progress.cpp partition_text.cpp placement.cpp size_balancer.cpp quotas.cpp setting_differences.cpp stop_forecast.cpp
     throttle_cleaner.cpp throttle_notes.cpp throttles.cpp transaction_report.cpp
   LINKS models_base models_changes models_client models_operations models_session models_store models_topics models_wire)
 samsa_cold(models_maintenance)
