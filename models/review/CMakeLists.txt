@@ -9,7 +9,7 @@ samsa_qt_library(models_review
 
     check_consumers.cpp consumer_limits.cpp read_groups.cpp
 
-    check_disks.cpp
+    check_disks.cpp check_skew.cpp disk_forecast.cpp read_storage.cpp topic_storage.cpp
     check_waste.cpp
 
     facts.cpp finding.cpp open_clients.cpp read_facts.cpp review.cpp review_cluster.cpp review_log.cpp

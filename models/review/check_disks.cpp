@@ -1,9 +1,287 @@
-#include "models/review/checks.h"
+// Disks that will fill, and topics that grow without limit.
+#include "models/changes/batch_change.h"
+#include "models/review/disk_forecast.h"
+#include "models/review/text.h"
+#include "models/topics/alter_config.h"
 
 namespace models::review {
 
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr qint64 kMebibyte = 1 << 20;
+constexpr qint64 kGibibyte = 1 << 30;
+constexpr int kSevereFullDays = 14;
+
+qint64 roundedUpTo(qint64 bytes, qint64 unit) {
+    return std::max<qint64>(1, (bytes + unit - 1) / unit) * unit;
+}
+
+client::ConfigChange bytesSetting(const QString& name, qint64 bytes) {
+    return {client::ConfigChange::Op::Set, name, QString::number(bytes)};
+}
+
+/// A fix, with the volumes and the growth that it leaves.
+struct DiskRemedy {
+    Fix fix;
+    QList<Volume> volumes;
+    Growths growths;
+};
+
+/// The volume after the moves. It must be the only one of a single broker.
+Volume rebalanced(Volume volume, const Rebalance& rebalance) {
+    const int broker = volume.brokers.first();
+    volume.usableBytes -= rebalance.after.value(broker) - rebalance.before.value(broker);
+    volume.replicas.removeIf([&](const auto& partition) { return rebalance.targets.contains(partition); });
+    for (const auto& [partition, replicas] : rebalance.targets.asKeyValueRange())
+        if (replicas.contains(broker))
+            volume.replicas.append(partition);
+    return volume;
+}
+
+/// Returns nothing unless no disk fills afterwards.
+std::optional<DiskRemedy> remedyByMoving(const Facts& facts, const QList<Volume>& volumes, const Growths& growths) {
+    QSet<int> brokers;
+    for (const auto& volume : volumes) {
+        if (volume.brokers.size() > 1 || brokers.contains(volume.brokers.first()))
+            return std::nullopt;
+        brokers.insert(volume.brokers.first());
+    }
+    const auto rebalance = rebalanceOf(facts);
+    if (!rebalance)
+        return std::nullopt;
+    DiskRemedy remedy{rebalance->fix, {}, growths};
+    for (const auto& volume : volumes) {
+        remedy.volumes.append(rebalanced(volume, *rebalance));
+        if (daysUntilFull(remedy.volumes.last(), growths))
+            return std::nullopt;
+    }
+    return remedy;
+}
+
+/// Keeps the topic at the size of its largest partition. Retention deletes whole segments, so they must be smaller.
+operations::Change holdAtItsSize(StoredTopic& topic) {
+    constexpr qint64 kSegmentsPerPartition = 8;
+    auto& cleanup = topic.cleanup;
+    const qint64 limit = roundedUpTo(topic.largestPartitionBytes, kMebibyte);
+    const qint64 segmentBytes = roundedUpTo(limit / kSegmentsPerPartition, kMebibyte);
+    topics::AlterConfig change{{client::ResourceKind::Topic, topic.name}, {}};
+    if (cleanup.retentionBytes < 0 || limit < cleanup.retentionBytes) {
+        cleanup.retentionBytes = limit;
+        change.changes.append(bytesSetting(u"retention.bytes"_s, limit));
+    }
+    if (segmentBytes < cleanup.segmentBytes) {
+        cleanup.segmentBytes = segmentBytes;
+        change.changes.append(bytesSetting(u"segment.bytes"_s, segmentBytes));
+    }
+    return change.changes.isEmpty() ? operations::Change() : operations::Change(change);
+}
+
+/// Returns nothing if the first disk would fill about as soon.
+std::optional<DiskRemedy> remedyByLimiting(const Facts& facts, QList<StoredTopic> topics, const QList<Volume>& volumes,
+                                           const FillingDisks& filling) {
+    QList<operations::Change> limits;
+    QString name;
+    for (auto& topic : topics) {
+        if (!filling.topics.contains(topic.name) || topic.isManaged || !topic.cleanup.deleteOld)
+            continue;
+        if (const auto change = holdAtItsSize(topic)) {
+            limits.append(change);
+            name = topic.name;
+        }
+    }
+    const auto growths = growthsOf(facts, topics);
+    if (limits.isEmpty() ||
+        daysUntilFull(filling.volumes.first(), growths).value_or(2 * kForecastDays) < 2 * filling.days)
+        return std::nullopt;
+    const QString sentence =
+        limits.size() == 1
+            ? Text::tr("Keep %1 at its present size, so that new messages push out the oldest.").arg(name)
+            : Text::tr("Keep %Ln topic(s) at their present size, so that new messages push out the oldest.", nullptr,
+                       static_cast<int>(limits.size()));
+    return DiskRemedy{{sentence, Text::tr("Limit the size"), changes::makeBatch(limits)}, volumes, growths};
+}
+
+PlainTable growthColumns(const QString& title) {
+    return {{{u"topic"_s, title}, {u"bytes"_s, Text::tr("Size"), true}, {u"perDay"_s, Text::tr("A day"), true}}};
+}
+
+Evidence growthEvidence(const Volume& volume, const Growths& growths) {
+    constexpr qsizetype kNamedMax = 5;
+    struct Sum {
+        double bytes = 0;
+        double perDay = 0;
+    };
+    QMap<QString, Sum> sums;
+    double perDay = 0;
+    for (const auto& replica : volume.replicas) {
+        const auto growth = growths.value(replica);
+        sums[replica.topic].bytes += growth.bytes;
+        sums[replica.topic].perDay += growth.gainAfter(1);
+        perDay += growth.gainAfter(1);
+    }
+    QStringList names = sums.keys();
+    std::ranges::stable_sort(names, std::greater(), [&sums](const QString& name) { return sums.value(name).perDay; });
+    PlainTable table = growthColumns(Text::tr("What grows"));
+    Sum others;
+    for (const auto& name : std::as_const(names)) {
+        const Sum sum = sums.value(name);
+        if (table.rows.size() < kNamedMax && sum.perDay > 0)
+            table.rows.append({name, {{name}, bytesCell(std::llround(sum.bytes)), gainCell(sum.perDay)}});
+        else
+            others = {others.bytes + sum.bytes, others.perDay + sum.perDay};
+    }
+    if (const auto count = static_cast<int>(names.size() - table.rows.size()); count > 0)
+        table.rows.append({u"other topics"_s,
+                           {{Text::tr("%Ln other topic(s)", nullptr, count)},
+                            bytesCell(std::llround(others.bytes)),
+                            gainCell(others.perDay)}});
+    return {Text::tr("It gains %1 a day, and has %2 left.")
+                .arg(format::bytes(std::llround(perDay)), format::bytes(volume.usableBytes)),
+            table};
+}
+
+/// Fills in the subjects and the sentence.
+void wordFillingDisks(Finding& finding, const FillingDisks& filling) {
+    QMap<int, QString> brokers;
+    for (const auto& volume : filling.volumes)
+        for (const int broker : volume.brokers)
+            brokers.insert(broker, brokerSubject(broker));
+    QStringList topics = filling.topics.values();
+    topics.sort();
+    finding.subjects = brokers.values() + topics;
+    finding.doubted = filling.days < 1
+                          ? Text::tr("less than a day")
+                          : Text::tr("about %Ln day(s)", nullptr, static_cast<int>(std::lround(filling.days)));
+    const auto& first = filling.volumes.first();
+    const QString broker = QString::number(first.brokers.first());
+    if (filling.volumes.size() > 1)
+        finding.sentence = Text::tr("Broker %1's disk is full in %2, and %Ln other disk(s) within a month.", nullptr,
+                                    static_cast<int>(filling.volumes.size() - 1))
+                               .arg(broker, finding.doubted);
+    else if (first.brokers.size() > 1)
+        finding.sentence = Text::tr("The disk that %Ln broker(s) share is full in %1.", nullptr,
+                                    static_cast<int>(first.brokers.size()))
+                               .arg(finding.doubted);
+    else
+        finding.sentence = Text::tr("Broker %1's disk is full in %2.").arg(broker, finding.doubted);
+}
+
+/// The same topics usually fill several disks, so all disks are one finding.
+Result<Checked> checkFillingDisks(const Facts& facts) {
+    if (!facts.directories || !facts.topicSettings)
+        return std::unexpected(facts.directories ? facts.topicSettings.error() : facts.directories.error());
+    const auto volumes = volumesOf(facts);
+    if (volumes.isEmpty())
+        return fail(ErrorCode::Unsupported, {}, Text::tr("the brokers do not report the size of their disks"));
+    const auto topics = storedTopics(facts);
+    const auto growths = growthsOf(facts, topics);
+    const auto filling = fillingDisks(volumes, growths);
+    if (filling.volumes.isEmpty())
+        return Checked{{}, directoryCompleteness(facts)};
+
+    const auto& first = filling.volumes.first();
+    const auto past = pastOf(first, facts);
+    Finding finding{.severity = filling.days <= kSevereFullDays ? Severity::Severe : Severity::Moderate,
+                    .certainty = past.certainty,
+                    .evidence = growthEvidence(first, growths),
+                    .fix = {Text::tr("Enlarge the disk, add brokers, or keep less of what grows.")}};
+    wordFillingDisks(finding, filling);
+    Forecast forecast{past.shares,
+                      expectedShares(first, growths, facts.nowMs, filling.days),
+                      {},
+                      facts.nowMs + std::llround(filling.days * kStorageDayMs)};
+    auto remedy = remedyByMoving(facts, volumes, growths);
+    if (!remedy)
+        remedy = remedyByLimiting(facts, topics, volumes, filling);
+    if (remedy) {
+        finding.fix = remedy->fix;
+        const auto fixed = std::ranges::find_if(remedy->volumes, [&first](const Volume& volume) {
+            return volume.brokers == first.brokers && volume.path == first.path;
+        });
+        forecast.afterFix = expectedShares(*fixed, remedy->growths, facts.nowMs, filling.days);
+    }
+    finding.evidence.forecast = forecast;
+    return Checked{{finding}, directoryCompleteness(facts)};
+}
+
+bool keepsEverything(const StoredTopic& topic) {
+    constexpr qint64 kForEverMs = kStorageDayMs * 365 * 50;
+    const auto& cleanup = topic.cleanup;
+    if (topic.isManaged || topic.isTiered || cleanup.compact)
+        return false;
+    return !cleanup.hasRetentionLimit() || (cleanup.retentionBytes < 0 && cleanup.retentionMs >= kForEverMs);
+}
+
+/// A few messages a week, as in a log of rare decisions, will never fill a disk.
+bool keepsGrowing(const Facts& facts, const StoredTopic& topic) {
+    constexpr qint64 kOffsetsMin = 100;
+    constexpr double kBytesMin = 100'000;
+    qint64 offsets = 0;
+    double bytes = 0;
+    for (const auto& [partition, log] : topic.logs) {
+        offsets += offsetsWrittenIn(facts, partition, kGrowthDays);
+        bytes += bytesWrittenIn(facts, partition, kGrowthDays);
+    }
+    return offsets >= kOffsetsMin || bytes >= kBytesMin;
+}
+
+double dailyGainOnAllReplicas(const Facts& facts, const StoredTopic& topic) {
+    double gain = 0;
+    for (const auto& partition : topic.state->partitions)
+        gain +=
+            bytesPerDayOf(facts, {topic.name, partition.partition}) * static_cast<double>(partition.replicas.size());
+    return gain;
+}
+
+Result<Checked> checkUnlimitedGrowth(const Facts& facts) {
+    if (!facts.topicSettings)
+        return std::unexpected(facts.topicSettings.error());
+    const auto topics = storedTopics(facts);
+    const bool hasSizes = facts.directories.has_value();
+    // The finding about a disk already names the topics that fill it.
+    const auto filling = hasSizes ? fillingDisks(volumesOf(facts), growthsOf(facts, topics)) : FillingDisks();
+    Finding finding{.severity = Severity::Moderate,
+                    .evidence = {Text::tr("Neither retention nor compaction removes any message."),
+                                 growthColumns(Text::tr("Topic"))}};
+    QList<operations::Change> limits;
+    for (const auto& topic : topics) {
+        if (!keepsEverything(topic) || filling.topics.contains(topic.name) || !keepsGrowing(facts, topic))
+            continue;
+        finding.subjects.append(topic.name);
+        finding.evidence.table.rows.append(
+            {topic.name,
+             {{topic.name},
+              bytesCell(hasSizes ? topic.bytes : -1),
+              hasSizes ? gainCell(dailyGainOnAllReplicas(facts, topic)) : bytesCell(-1)}});
+        topics::AlterConfig limit{
+            {client::ResourceKind::Topic, topic.name},
+            {bytesSetting(u"retention.bytes"_s, roundedUpTo(2 * topic.largestPartitionBytes, kGibibyte))}};
+        if (!topic.cleanup.deleteOld)
+            limit.changes.append({client::ConfigChange::Op::Set, u"cleanup.policy"_s, u"delete"_s});
+        limits.append(limit);
+    }
+    if (limits.isEmpty())
+        return Checked();
+    finding.sentence = limits.size() == 1
+                           ? Text::tr("%1 grows without limit.").arg(finding.subjects.first())
+                           : Text::tr("%Ln topic(s) grow without limit.", nullptr, static_cast<int>(limits.size()));
+    if (hasSizes)
+        finding.fix = {Text::tr("Limit each partition to at least twice its present size. Nothing is deleted now."),
+                       Text::tr("Set a limit"), changes::makeBatch(limits)};
+    else
+        finding.fix = {Text::tr("Set retention.ms or retention.bytes.")};
+    return Checked{{finding}};
+}
+
+} // namespace
+
 QList<Check> diskChecks() {
-    return {};
+    return QList<Check>{
+               {u"disk-fills"_s, Area::Disks, Text::tr("disks that will fill"), checkFillingDisks},
+               {u"unlimited-growth"_s, Area::Disks, Text::tr("topics that grow without limit"), checkUnlimitedGrowth}} +
+           skewChecks();
 }
 
 } // namespace models::review

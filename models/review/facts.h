@@ -5,6 +5,7 @@
 #include "models/base/certainty.h"
 #include "models/client/access_types.h"
 #include "models/client/admin_types.h"
+#include "models/review/storage_facts.h"
 #include "models/topics/topic_use.h"
 
 namespace models::review {
@@ -75,6 +76,7 @@ struct Facts {
     /// It has an entry for each partition in `metadata`.
     QHash<client::TopicPartition, PartitionLog> logs = {};
     QHash<QString, topics::TopicUse> uses = {}; ///< By topic, without formats.
+    StorageFacts storage = {};
 
     /// Consumer groups, by ID.
     Result<QList<GroupFacts>> groups = notRead();

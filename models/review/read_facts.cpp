@@ -6,6 +6,7 @@
 #include "models/changes/principal.h"
 #include "models/review/open_clients.h"
 #include "models/review/read_groups.h"
+#include "models/review/read_storage.h"
 #include "models/review/text.h"
 #include "models/topics/topic_use.h"
 #include "models/wire/access_client.h"
@@ -199,7 +200,11 @@ Result<Facts> readFacts(operations::Context& context) {
     facts.nowMs = QDateTime::currentMSecsSinceEpoch();
     readIndependentParts(context, *admin, *clients, facts);
     completeLogs(facts);
+    // These two steps use different members of the facts.
+    auto storage =
+        std::async(std::launch::async, [&facts, own = context]() mutable { return readStorageFacts(own, facts); });
     readProgressOfGroups(context.cluster().config, *admin, *clients, facts);
+    facts.storage = storage.get();
     if (clients->isCancelled())
         return fail(ErrorCode::Cancelled, Text::tr("review the cluster"), Text::tr("cancelled"));
     return facts;

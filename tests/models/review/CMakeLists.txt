@@ -6,4 +6,11 @@ samsa_test(models_review_test LABEL unit
     facts_builder.cpp
     review_log_test.cpp
     review_test.cpp
+    storage_test.cpp
   LIBS models_review models_access models_changes models_groups models_maintenance models_topics)
+if(TARGET samsa-broker)
+  samsa_test(models_review_storage_test LABEL cluster TIMEOUT 240 SOURCES storage_cluster_test.cpp ../../support/process_cluster.cpp
+    LIBS models_review models_compaction models_maintenance models_registry models_topics models_wire PkgConfig::RDKAFKA)
+  target_compile_definitions(models_review_storage_test PRIVATE "SAMSA_BROKER_PATH=\"$<TARGET_FILE:samsa-broker>\"")
+  add_dependencies(models_review_storage_test samsa-broker)
+endif()

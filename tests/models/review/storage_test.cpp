@@ -1,0 +1,209 @@
+// The checks of disks and waste, on risks and on what only looks like one.
+#include "models/changes/batch_change.h"
+#include "models/topics/alter_config.h"
+#include "tests/models/review/facts_builder.h"
+#include "tests/support/test_registry.h"
+
+#include <QTest>
+
+using namespace models;
+using namespace models::review;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr qint64 kTestMb = 1'000'000;
+constexpr qint64 kTestGb = 1000 * kTestMb;
+
+struct Written {
+    qint64 bytes = 0;
+    double fromDaysAgo = 0;
+    double untilDaysAgo = 0;
+    int partition = 0;
+    qint64 start = 0;
+};
+
+/// Fills a partition with messages of 1 kB.
+void writeEvenly(FactsBuilder& cluster, const QString& topic, const Written& written) {
+    const auto timeOf = [](double days) { return kTestNowMs - std::llround(days * kTestDayMs); };
+    cluster.log({topic, written.partition}, {written.start, written.start + written.bytes / 1000,
+                                             timeOf(written.fromDaysAgo), timeOf(written.untilDaysAgo), written.bytes});
+    cluster.facts.uses[topic].lastWriteMs = {timeOf(written.untilDaysAgo), {}};
+}
+
+FactsBuilder brokersOnTheirOwnHosts(int count = 3) {
+    FactsBuilder cluster(count);
+    for (auto& broker : cluster.facts.metadata.brokers)
+        broker.host = u"kafka-%1"_s.arg(broker.id);
+    return cluster;
+}
+
+/// Its disks of 1 TB hold 600 GB and gain 40 GB a day.
+FactsBuilder clusterWithClicks(const QString& retentionMs) {
+    auto cluster = brokersOnTheirOwnHosts();
+    cluster.topic(u"clicks"_s).set(u"clicks"_s, u"retention.ms"_s, retentionMs);
+    writeEvenly(cluster, u"clicks"_s, {600 * kTestGb, 15});
+    return cluster;
+}
+
+QStringList subjectsFound(const FactsBuilder& cluster, const QString& kind) {
+    return cluster.findings(kind).value(0).subjects;
+}
+
+bool wasLeftUnchecked(const FactsBuilder& cluster, const QString& kind) {
+    return std::ranges::count(models::review::review(cluster.facts).gaps, kind, &Gap::kind) > 0;
+}
+
+} // namespace
+
+class StorageTest : public QObject {
+    Q_OBJECT
+private slots:
+    void aGrowingTopicFillsAllItsDisksInOneFinding() {
+        auto cluster = clusterWithClicks(u"-1"_s);
+        const auto finding = cluster.findings(u"disk-fills"_s).value(0);
+        QCOMPARE(finding.subjects, (QStringList{u"broker 1"_s, u"broker 2"_s, u"broker 3"_s, u"clicks"_s}));
+        QVERIFY(finding.severity == Severity::Severe && !finding.certainty.isExact());
+        const auto forecast = finding.evidence.forecast.value();
+        QCOMPARE((forecast.fullAtMs - kTestNowMs + kTestHourMs / 2) / kTestHourMs, 240);
+        QCOMPARE(std::lround(forecast.past.first().share * 100), 4);
+        QCOMPARE(std::lround(forecast.expected.last().share * 100), 100);
+        QVERIFY(forecast.afterFix.last().share < 0.61);
+        QVERIFY(cluster.findings(u"unlimited-growth"_s).isEmpty());
+
+        for (const auto& setting : finding.fix.change.as<topics::AlterConfig>()->changes)
+            cluster.set(u"clicks"_s, setting.name, setting.value);
+        QVERIFY(cluster.findings(u"disk-fills"_s).isEmpty());
+    }
+
+    void retentionCapsTheForecast() {
+        QVERIFY(clusterWithClicks(QString::number(20 * kTestDayMs)).findings(u"disk-fills"_s).isEmpty());
+        QCOMPARE(clusterWithClicks(QString::number(30 * kTestDayMs)).findings(u"disk-fills"_s).size(), 1);
+    }
+
+    void aFullDiskThatIsLevelFillsOnlyAfterASurge() {
+        auto cluster = brokersOnTheirOwnHosts();
+        cluster.topic(u"clicks"_s);
+        writeEvenly(cluster, u"clicks"_s, {.bytes = 900 * kTestGb, .fromDaysAgo = 7.1, .start = 1000});
+        QVERIFY(cluster.findings(u"disk-fills"_s).isEmpty());
+        cluster.facts.storage.pastEnds[{u"clicks"_s, 0}].insert(1, 600'000'000);
+        QCOMPARE(cluster.findings(u"disk-fills"_s).size(), 1);
+    }
+
+    void brokersOnOneFileSystemFillItTogether() {
+        FactsBuilder cluster;
+        cluster.topic(u"clicks"_s).set(u"clicks"_s, u"retention.ms"_s, u"-1"_s);
+        writeEvenly(cluster, u"clicks"_s, {100 * kTestGb, 5});
+        const auto forecast = cluster.findings(u"disk-fills"_s).value(0).evidence.forecast.value();
+        QCOMPARE((forecast.fullAtMs - kTestNowMs + kTestHourMs / 2) / kTestHourMs, 15 * 24);
+    }
+
+    void aMeasuredGrowthIsNoLongerAnEstimate() {
+        auto cluster = clusterWithClicks(u"-1"_s);
+        auto& measured = cluster.facts.storage.measuredBytes[1];
+        measured.insert(kTestNowMs - kTestDayMs, 560e9);
+        QVERIFY(!cluster.findings(u"disk-fills"_s).value(0).certainty.isExact());
+        measured.insert(kTestNowMs - 4 * kTestDayMs, 440e9);
+        QVERIFY(cluster.findings(u"disk-fills"_s).value(0).certainty.isExact());
+        measured.insert(kTestNowMs - 4 * kTestDayMs, 590e9);
+        QVERIFY(!cluster.findings(u"disk-fills"_s).value(0).certainty.isExact());
+    }
+
+    void oneFullBrokerIsRelievedByMovingPartitions() {
+        auto cluster = brokersOnTheirOwnHosts();
+        cluster.topic(u"clicks"_s, 6, 1).set(u"clicks"_s, u"retention.ms"_s, u"-1"_s);
+        for (int partition = 0; partition < 6; ++partition) {
+            cluster.partition({u"clicks"_s, partition}) = {partition, 1, {1}, {1}};
+            for (auto& directories : *cluster.facts.directories)
+                directories.first().replicas.remove({u"clicks"_s, partition});
+            writeEvenly(cluster, u"clicks"_s, {.bytes = 120 * kTestGb, .fromDaysAgo = 30, .partition = partition});
+        }
+        const auto finding = cluster.findings(u"disk-fills"_s).value(0);
+        QCOMPARE(finding.fix.change->auditKind(), u"BalancePartitions"_s);
+        QCOMPARE(std::lround(finding.evidence.forecast->afterFix.first().share * 100), 24);
+        QVERIFY(cluster.findings(u"skewed-brokers"_s).isEmpty());
+    }
+
+    void onlyATopicThatNothingTrimsGrowsWithoutLimit() {
+        FactsBuilder cluster;
+        for (const auto& name : {u"events"_s, u"compacted"_s, u"sized"_s, u"tiered"_s, u"app-x-repartition"_s,
+                                 u"_schemas"_s, u"schema-history.shop"_s, u"archive"_s, u"decisions"_s}) {
+            cluster.topic(name).set(name, u"retention.ms"_s, u"-1"_s);
+            writeEvenly(cluster, name, {kTestMb});
+        }
+        cluster.set(u"compacted"_s, u"cleanup.policy"_s, u"compact"_s);
+        cluster.set(u"sized"_s, u"retention.bytes"_s, u"1000000000"_s);
+        cluster.set(u"tiered"_s, u"remote.storage.enable"_s, u"true"_s);
+        writeEvenly(cluster, u"archive"_s, {kTestMb, 30, 10});
+        writeEvenly(cluster, u"decisions"_s, {5000});
+        QCOMPARE(subjectsFound(cluster, u"unlimited-growth"_s), QStringList{u"events"_s});
+    }
+
+    void aHotPartitionIsSkewedButAnOlderOneIsNot() {
+        FactsBuilder cluster;
+        cluster.topic(u"hot"_s, 2).topic(u"even"_s, 2).topic(u"widened"_s, 2).topic(u"tiny"_s, 2).topic(u"single"_s);
+        for (const auto& name : {u"hot"_s, u"even"_s, u"single"_s})
+            writeEvenly(cluster, name, {10 * kTestMb});
+        writeEvenly(cluster, u"hot"_s, {.bytes = kTestMb, .partition = 1});
+        writeEvenly(cluster, u"even"_s, {.bytes = 6 * kTestMb, .partition = 1});
+        writeEvenly(cluster, u"widened"_s, {10 * kTestMb, 70});
+        writeEvenly(cluster, u"widened"_s, {.bytes = kTestMb, .fromDaysAgo = 7, .partition = 1});
+        writeEvenly(cluster, u"tiny"_s, {20'000});
+        QCOMPARE(subjectsFound(cluster, u"skewed-partitions"_s), QStringList{u"hot"_s});
+    }
+
+    void brokersAreSkewedOnlyIfMovesHelp() {
+        auto cluster = brokersOnTheirOwnHosts();
+        cluster.topic(u"orders"_s, 9, 1);
+        writeEvenly(cluster, u"orders"_s, {10 * kTestMb});
+        QVERIFY(cluster.findings(u"skewed-brokers"_s).isEmpty());
+        for (const int partition : {3, 6})
+            writeEvenly(cluster, u"orders"_s, {.bytes = 10 * kTestMb, .partition = partition});
+        QCOMPARE(subjectsFound(cluster, u"skewed-brokers"_s), (QStringList{u"broker 1"_s, u"orders"_s}));
+    }
+
+    void anIdleTopicHasNeitherWritesNorReaders() {
+        FactsBuilder cluster;
+        for (const auto& name :
+             {u"legacy"_s, u"read"_s, u"table"_s, u"orders.DLQ"_s, u"monthly"_s, u"app-s-changelog"_s}) {
+            cluster.topic(name);
+            writeEvenly(cluster, name, {kTestMb, 100, 90});
+        }
+        cluster.topic(u"new"_s).set(u"table"_s, u"cleanup.policy"_s, u"compact"_s);
+        cluster.facts.uses[u"new"_s].lastWriteMs = {0, {}};
+        cluster.facts.uses[u"read"_s].readers = QStringList{u"billing"_s};
+        writeEvenly(cluster, u"monthly"_s, {kTestMb, 100, 31});
+        const auto finding = cluster.findings(u"idle-topic"_s).value(0);
+        QCOMPARE(finding.sentence, u"legacy (%1) has had no message for 90 days, and no group reads it."_s.arg(
+                                       format::bytes(3 * kTestMb)));
+
+        cluster.facts.groupVisibility = Certainty::atLeast(u"some groups are hidden"_s);
+        QVERIFY(cluster.findings(u"idle-topic"_s).isEmpty() && wasLeftUnchecked(cluster, u"idle-topic"_s));
+    }
+
+    void compressionIsOfferedWhereASampleShrinks() {
+        FactsBuilder cluster;
+        for (const auto& name : {u"json"_s, u"images"_s, u"zstd"_s}) {
+            cluster.topic(name);
+            writeEvenly(cluster, name, {10 * kTestMb});
+            cluster.facts.storage.samples.insert(
+                name, wire::BatchSample{.storedBytes = 1000, .compressedBytes = name == u"images" ? 990 : 200});
+        }
+        cluster.set(u"zstd"_s, u"compression.type"_s, u"zstd"_s);
+        QCOMPARE(cluster.findings(u"uncompressed-topic"_s).value(0).sentence,
+                 u"Compressing json would save about %1."_s.arg(format::bytes(24 * kTestMb)));
+        cluster.facts.storage.samples.insert(u"json"_s, fail(ErrorCode::NotAuthorized, {}, u"denied"_s));
+        QVERIFY(wasLeftUnchecked(cluster, u"uncompressed-topic"_s));
+    }
+
+    void disksWithoutSizesAreNotChecked() {
+        auto cluster = clusterWithClicks(u"-1"_s);
+        for (auto& directories : *cluster.facts.directories)
+            directories.first().totalBytes = -1;
+        QVERIFY(wasLeftUnchecked(cluster, u"disk-fills"_s));
+        QCOMPARE(subjectsFound(cluster, u"unlimited-growth"_s), QStringList{u"clicks"_s});
+    }
+};
+
+SAMSA_TEST(StorageTest)
+#include "storage_test.moc"
