@@ -63,4 +63,4 @@ add_subdirectory(review)
 add_subdirectory(workbench)
 samsa_cold(models_access models_audit models_changes models_connections models_localcluster models_network
   models_http models_lab models_operations models_registry models_secrets models_tokens models_workbench)
-samsa_warm(models_base models_groups models_series models_session models_store models_topics)
+samsa_warm(models_base models_groups models_series models_store models_topics)

@@ -9,6 +9,11 @@ namespace {
 /// A consumer that reads steadily never commits more than this many times its largest recent step.
 constexpr qint64 kStepsPlausible = 2;
 
+double speedOf(const timeline::Trail::Point& from, const timeline::Trail::Point& to) {
+    return static_cast<double>(to.offset - from.offset) /
+           static_cast<double>(std::max<qint64>(1, to.timeMs - from.timeMs));
+}
+
 bool isReadingSteadily(const timeline::Trail& commits, const RecentSteps& steps, qint64 nowMs) {
     constexpr qint64 kPauseMs = 30'000;
     return steps.largest > 0 && nowMs - commits.stillSinceMs() <= std::max(kPauseMs, 2 * steps.apartMs);
@@ -81,11 +86,15 @@ std::optional<Step> explainPassedStart(const timeline::Progress& before, const G
     const RecentSteps steps = recentStepsOf(before.commits, resumedMs);
     const bool wasReading = isReadingSteadily(before.commits, steps, nowMs);
     const qint64 plausible = kStepsPlausible * steps.largest;
-    if (wasReading && seen.committed - from <= plausible)
-        return std::nullopt;
     // Kafka Streams deletes what it has read from its repartition topics, right up to its commit.
     const bool wasPurged = seen.partition.topic.endsWith(u"-repartition") || seen.committed == seen.begin;
     const bool wasFarBehind = steps.largest > 0 && before.lag > plausible;
+    if (wasReading && seen.committed - from <= plausible) {
+        // A spurt just as messages were deleted may be a small loss, so it tells nothing about the reading.
+        constexpr double kSpurt = 1.4;
+        const bool isSpurt = speedOf(before.commits.points.last(), {nowMs, seen.committed}) > kSpurt * steps.fastest;
+        return isSpurt && wasFarBehind && !wasPurged ? std::optional(Step()) : std::nullopt;
+    }
     // Without the size of its commits, reading and expiry look alike.
     if (before.deletedUnread == 0 && !wasPurged && steps.largest == 0)
         return Step{.mayHoldExpired = isNearLogStart(seen)};
@@ -132,8 +141,10 @@ RecentSteps recentStepsOf(const timeline::Trail& commits, qint64 resumedMs) {
         if (points[i].offset == points[i - 1].offset)
             continue;
         constexpr qint64 kUnwatchedMs = 45'000; // An earlier break lies between readings that are this far apart.
-        if (points[i].timeMs != resumedMs && points[i].timeMs - points[i - 1].timeMs < kUnwatchedMs)
+        if (points[i].timeMs != resumedMs && points[i].timeMs - points[i - 1].timeMs < kUnwatchedMs) {
             steps.largest = std::max(steps.largest, points[i].offset - points[i - 1].offset);
+            steps.fastest = std::max(steps.fastest, speedOf(points[i - 1], points[i]));
+        }
         const bool isTimed = laterMs > 0 && laterMs != resumedMs && points[i].timeMs != resumedMs;
         if (const qint64 apartMs = laterMs - points[i].timeMs; isTimed && timed++ < kStepsTimed)
             steps.apartMs = steps.apartMs == 0 ? apartMs : std::min(steps.apartMs, apartMs);

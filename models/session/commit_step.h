@@ -14,6 +14,7 @@ inline constexpr qint64 kMarkersMax = 2;
 struct RecentSteps {
     qint64 largest = 0; ///< In offsets. It is 0 without a step.
     qint64 apartMs = 0; ///< The shorter of the last two times between steps. It is 0 if none is known.
+    double fastest = 0; ///< In offsets for each millisecond between the two readings around a step.
 };
 /// A step that was seen at `resumedMs` was taken at some time during a break, so it says nothing about their size
 /// or rhythm.

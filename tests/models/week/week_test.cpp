@@ -309,8 +309,8 @@ private:
     void plantLosses(qint64 fromMs, bool keptReading) {
         const QString id = u"analytics"_s;
         const Group& group = m_model.groups[id];
-        const qint64 lastMs = group.losses.lastKey();
-        const bool mayMissLast = looksLikeReading(lastMs, m_problems.planted.last().span.toMs);
+        const qint64 lastMs = group.losses.lastKey(), fastMs = m_problems.planted.last().span.toMs;
+        const bool mayMissLast = looksLikeReading(lastMs, fastMs);
         const Span span{group.losses.upperBound(fromMs).key(), mayMissLast ? lastMs - kCleanupMs : lastMs};
         Planted planted{Kind::Expired, id, span};
         planted.endsWithinMs = lastPossibleLossMs() - span.toMs + 2 * kPollMaxMs + kTickMs;
@@ -331,6 +331,17 @@ private:
         for (qint64 lossMs = span.fromMs; keptReading && lossMs < span.toMs && isUnseen(lossMs); lossMs += kCleanupMs)
             planted.startsWithinMs += kCleanupMs;
         m_problems.planted.append(planted);
+        excuseReadingAtSmallLosses(fromMs, fastMs);
+    }
+
+    /// Where a loss may have been a spurt of reading, Samsa must not say how much was read.
+    void excuseReadingAtSmallLosses(qint64 fromMs, qint64 fastMs) {
+        const Group& group = m_model.groups[u"analytics"_s];
+        for (auto loss = group.losses.upperBound(fromMs); loss != group.losses.end(); ++loss) {
+            const qint64 speed = loss.key() > fastMs ? static_cast<qint64>(group.speed) : kSlowSpeed;
+            if (*loss <= 2 * speed * kPollMaxMs / 1000)
+                m_figures.disturbed.append({loss.key() - kPollMaxMs, loss.key() + kPollMaxMs});
+        }
     }
 
     /// A lag is over its limit until it is down to four fifths of it. Only a Samsa that watches can see that.
