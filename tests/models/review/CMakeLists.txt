@@ -2,6 +2,7 @@ samsa_test(models_review_test LABEL unit
   SOURCES
     access_test.cpp
     availability_test.cpp
+    cleaning_test.cpp
     consumers_test.cpp
     facts_builder.cpp
     review_log_test.cpp
