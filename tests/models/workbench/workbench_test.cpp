@@ -226,6 +226,10 @@ private slots:
         const auto cluster = bench.open({u"dev"_s}).value();
         const localcluster::BrokerAction kill{localcluster::BrokerAction::Kind::Kill, u"dev"_s, 2};
         QCOMPARE(kill.commands(), (QList<QStringList>{{u"cluster"_s, u"kill"_s, u"dev"_s, u"2"_s}}));
+        VERIFY_OK(tests::applyTo(*cluster, topics::CreateTopic{{u"lonely"_s, 2, 1, {}}}));
+        const auto warnings = [&] { return cluster->pipeline().value().plan(kill).value().warnings; };
+        QTRY_VERIFY_WITH_TIMEOUT(!warnings().filter(u"would go offline"_s).isEmpty(), 60'000);
+        QVERIFY(cluster->pipeline().value().plan(kill).value().safety == operations::Safety::Disruptive);
         VERIFY_OK(tests::applyTo(*cluster, kill));
         QVERIFY(localcluster::findCluster(u"dev"_s)->nodes[1].state == localcluster::NodeState::Killed);
         QCOMPARE(tests::newestEntry(*cluster).kind, u"KillBroker"_s);

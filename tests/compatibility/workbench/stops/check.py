@@ -4,6 +4,7 @@
 
 The cluster has four brokers in two racks, and the first three are the controllers. The check stops each broker, a
 second one beside it, each rack, and a broker whose partitions are moving. The first rack costs the quorum.
+It also applies and undoes each fix that the review offers for availability.
 """
 
 import argparse
@@ -105,6 +106,9 @@ def stop(cluster: Cluster, brokers: list[int], *words: object) -> dict[str, Any]
     equal("the quorum", answer["stop"]["quorum"], "kept" if has_quorum else "lost")
     is_safe = has_quorum and not answer["offline"] + answer["blocked"] + answer["unclean"]
     equal("the exit code", ended.returncode, 0 if is_safe else 3)
+    if len(brokers) == 1:
+        plan = json.loads(samsa_cluster("fault", NAME, "kill", *brokers, "--plan", "--json"))["plan"]
+        equal("what the lab warns of", plan["warnings"], [] if is_safe else answer["notes"])
 
     before = cluster.states()
     cluster.kill(brokers)
@@ -123,11 +127,57 @@ def stop(cluster: Cluster, brokers: list[int], *words: object) -> dict[str, Any]
     return answer
 
 
-def a_safe_stop_breaks_nothing(cluster: Cluster) -> None:
-    probe.create_topic(cluster.ports[1], "safe", [[1, 2, 3], [4, 3, 2]], {MIN_IN_SYNC: 2})
+def findings() -> dict[str, list[str]]:
+    """The subjects of each finding about availability."""
+    found = json.loads(samsa("review", "-c", NAME, "--json", code=(0, 3)))["findings"]
+    return {each["id"]: each["subjects"] for each in found if each["area"] == "availability"}
+
+
+def change(cluster: Cluster, *words: str) -> None:
+    samsa(*words, "-c", NAME, "--yes")
+    samsa("partition", "moves", "--wait", "-c", NAME)
     cluster.await_rest()
+
+
+def fix_and_undo(cluster: Cluster, finding: str, topic: str) -> None:
+    wait(f"{finding} names {topic}", lambda: topic in findings().get(finding, []))
+    before = findings()
+    change(cluster, "finding", "fix", finding)
+    wait(f"{finding} is gone", lambda: finding not in findings())
+    change(cluster, "undo")
+    wait(f"undo brings {finding} back", lambda: findings() == before)
+    change(cluster, "finding", "fix", finding)
+
+
+def each_fix_works(cluster: Cluster) -> None:
+    risks: list[tuple[str, str, list[int], dict[str, object]]] = [
+        ("single-replica", "single", [4], {MIN_IN_SYNC: 3}),
+        ("min-insync-no-room:topics", "tight", [1, 2, 4], {MIN_IN_SYNC: 3}),
+        ("min-insync-no-room:replicas", "pair", [3, 4], {MIN_IN_SYNC: 2}),
+        ("min-insync-no-safety:topics", "unsafe", [2, 3, 4], {MIN_IN_SYNC: 1}),
+        ("unclean-election:topics", "unclean", [1, 3, 4], {UNCLEAN: True}),
+        ("stop-rack", "one-rack", [2, 4], {MIN_IN_SYNC: 1})]
+    probe.create_topic(cluster.ports[1], "safe", [[1, 2, 3], [4, 3, 2]], {})
+    for _, topic, replicas, settings in risks:
+        probe.create_topic(cluster.ports[1], topic, [replicas], settings)
+    cluster.await_rest()
+    expected = {finding: [topic] for finding, topic, _, _ in risks} | {"few-racks": ["rack rack-1", "rack rack-2"]}
+    wait("the review finds the risks and nothing else", lambda: findings() == expected)
+    for finding, topic, _, _ in risks:
+        fix_and_undo(cluster, finding, topic)
+    for finding, setting in [("min-insync-no-room", f"{MIN_IN_SYNC}=3"), ("min-insync-no-safety", f"{MIN_IN_SYNC}=1"),
+                             ("unclean-election", f"{UNCLEAN}=true")]:
+        change(cluster, "broker", "set", "all", setting)
+        fix_and_undo(cluster, f"{finding}:brokers", "safe")
+    wait("only the racks are left", lambda: list(findings()) == ["few-racks"])
+
     assert stop(cluster, [4])["ok"]
+    cluster.await_rest()
+    assert "safe" in findings()["stop-broker"]
+    change(cluster, "finding", "fix", "stop-broker")
+    wait("another broker may stop", lambda: "stop-broker" not in findings())
     cluster.start_all()
+    samsa("partition", "throttle", "--remove", "-c", NAME, "--yes")
 
 
 def random_layouts_fail_as_predicted(cluster: Cluster, seed: int) -> None:
@@ -150,19 +200,24 @@ def random_layouts_fail_as_predicted(cluster: Cluster, seed: int) -> None:
         cluster.start_all()
 
 
+def fill(port: int, partitions: list[Partition]) -> None:
+    wait("the leader takes writes",
+         lambda: not any(probe.produce(port, partitions, probe.batch(64, STARTED_MS), 1, 30_000).values()))
+
+
 def moving_partitions_fail_as_predicted(cluster: Cluster) -> None:
-    moves = [([4], [4, 1]), ([4], [2, 3]), ([4, 2], [4, 2, 1]), ([2, 4], [2, 3]), ([1], [1, 4]), ([1, 2], [1, 4])]
-    targets = {}
-    for least, unclean in itertools.product((1, 2, 3), (False, True)):
-        topic = f"moving-{least}-{unclean}".lower()
-        probe.create_topic(cluster.ports[1], topic, [before for before, _ in moves], {MIN_IN_SYNC: least, UNCLEAN: unclean})
+    layouts = {"single": [([4], [4, 1]), ([4], [2, 3]), ([1], [1, 4])],
+               "pair": [([4, 2], [4, 2, 1]), ([2, 4], [2, 3]), ([1, 2], [1, 4])]}
+    targets: dict[Partition, list[int]] = {}
+    for (size, moves), least, unclean in itertools.product(layouts.items(), (1, 2, 3), (False, True)):
+        topic = f"moving-{size}-{least}-{unclean}".lower()
+        probe.create_topic(cluster.ports[1], topic, [old for old, _ in moves], {MIN_IN_SYNC: least, UNCLEAN: unclean})
         targets |= {(topic, index): after for index, (_, after) in enumerate(moves)}
     cluster.await_rest()
     states = cluster.states()
     for _, leader in itertools.product(range(60), (1, 2, 4)):
         led = [name for name in targets if states[name].leader == leader]
-        wait("the leader takes writes", lambda: not any(
-            probe.produce(cluster.ports[leader], led, probe.batch(64, STARTED_MS), 1, 30_000).values()))
+        fill(cluster.ports[leader], led)
     samsa("partition", "assign", *(f"{topic}-{index}={','.join(map(str, after))}" for (topic, index), after in targets.items()),
           "--throttle", "1kB/s", "-c", NAME, "--yes")
     wait("all brokers know of the moves", lambda: all(
@@ -186,7 +241,7 @@ def main() -> None:
         try:
             samsa_cluster("up", NAME, *up)
             cluster = Cluster()
-            timed(a_safe_stop_breaks_nothing, cluster)
+            timed(each_fix_works, cluster)
             for seed in options.seeds:
                 timed(random_layouts_fail_as_predicted, cluster, seed)
             timed(moving_partitions_fail_as_predicted, cluster)
