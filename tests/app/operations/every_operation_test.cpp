@@ -228,10 +228,27 @@ class EveryOperationTest : public QObject {
         VERIFY_EXIT(changed, 0);
         QTRY_VERIFY_WITH_TIMEOUT(look().contains("state undo 42"), kPatienceMs);
     }
+    /// Lets billing be six days behind in a topic that keeps seven, and records a review.
+    static void prepareFinding(const QString& verb) {
+        const QString id = u"retention-overtakes-group:billing"_s;
+        must(u"topic create refunds --partitions 1"_s);
+        auto clients = rawClients();
+        for (int sent = 0; sent < 2; ++sent)
+            while (!clients.produce(u"refunds"_s, QDateTime::currentDateTime().addDays(-6).toMSecsSinceEpoch(), 100))
+                QTest::qWait(50);
+        must(u"group reset billing --topic refunds --to-earliest"_s);
+        must(u"finding describe "_s + id);
+        if (verb == u"reopen")
+            must(u"finding accept %1 --reason known"_s.arg(id));
+    }
     /// Prepares the examples of queries and changes about other systems. Returns whether later examples could notice.
     static bool preparePipelines(const Operation& operation) {
         if (operation.noun() == u"provider" && operation.id != u"provider limits")
             return tests::prepareProviderAccount(operation.id);
+        if (operation.noun() == u"finding" && operation.verb() != u"list") {
+            prepareFinding(operation.verb());
+            return true;
+        }
         if (operation.noun() == u"kubernetes")
             tests::prepareKubernetes();
         if (operation.noun() == u"mirror" || operation.id == u"state promote")
