@@ -1,5 +1,6 @@
 #include "models/providers/provider_admin_acls.h"
 
+#include "embedded-broker/security/authorizer.h"
 #include "models/base/names.h"
 #include "models/operations/shell_text.h"
 #include "models/providers/provider_admin_text.h"
@@ -77,18 +78,21 @@ RuleSet effectiveSet(const AclState& state) {
     return rules;
 }
 
-/// Whether the rule is among them, or is the Describe that one of them implies.
-bool isImplied(const RuleSet& rules, AclRule rule) {
-    if (rules.contains(rule))
-        return true;
-    if (rule.operation != AclOperation::Describe)
-        return false;
-    for (const auto operation : {AclOperation::Read, AclOperation::Write, AclOperation::Delete, AclOperation::Alter}) {
-        rule.operation = operation;
-        if (rules.contains(rule))
-            return true;
+/// Whether the rules that differ from this one only in their operation allow its operation too.
+bool isImplied(const RuleSet& rules, const AclRule& rule) {
+    namespace security = broker::security;
+    const auto type = static_cast<security::ResourceType>(rule.resource);
+    const std::string all(security::kWildcard);
+    security::AclSet acls;
+    for (const auto operation : security::operationsOf(type)) {
+        AclRule sibling = rule;
+        sibling.operation = static_cast<AclOperation>(operation);
+        if (rules.contains(sibling))
+            acls.add({{static_cast<std::uint8_t>(operation)}},
+                     {type, all, security::PatternType::Literal, all, all, operation, security::Permission::Allow});
     }
-    return false;
+    return security::Authorizer(security::Authorizer::Options())
+        .authorize(acls, all, all, static_cast<security::Operation>(rule.operation), type, all);
 }
 
 QString grantCommand(const QString& verb, const SimpleAcl& acl) {

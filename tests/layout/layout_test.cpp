@@ -127,6 +127,7 @@ QString refusal(const QString& from, const QString& to) {
             static const QMap<QString, QStringList> doors{
                 {u"models/wire"_qs, {u"embedded-broker/protocol"_qs, u"embedded-broker/security"_qs}},
                 {u"models/access"_s, {u"embedded-broker/security"_s}},
+                {u"models/providers"_s, {u"embedded-broker/security"_s}},
                 {u"models/protobuf"_s, {u"embedded-broker/security"_s}}, // for Base64
                 {u"models/serdes"_qs, {u"embedded-broker/protocol"_qs}},
                 {u"models/backup"_s, {u"embedded-broker/protocol"_s}},
