@@ -43,7 +43,11 @@ Result<QStringList> topicsNamed(operations::Context& context, const QStringList&
                     candidates.append(topic.name);
             return candidates;
         };
-        names += TRY(expandPatterns({word}, list));
+        const auto matches = expandPatterns({word}, list);
+        if (!matches && matches.error().code == ErrorCode::NotFound)
+            return fail(ErrorCode::NotFound, word,
+                        Text::tr("no topic matches, and patterns leave out internal topics"));
+        names += TRY(matches);
     }
     names.removeDuplicates();
     return names;
