@@ -31,6 +31,8 @@ QString reviewText(const models::review::Review& review, const models::operation
             Text::tr("'samsa finding describe ID' shows the evidence, and 'samsa finding accept ID' accepts a risk."));
     else if (review.checked.isEmpty())
         notes.append(Text::tr("Nothing could be checked."));
+    else if (!review.gaps.isEmpty())
+        notes.append(Text::tr("No open risks were found in what could be checked."));
     else
         notes.append(accepted.isEmpty() ? Text::tr("No risks were found.") : Text::tr("No open risks were found."));
     if (!accepted.isEmpty())

@@ -167,9 +167,9 @@ PlainTable exposureTable(const QList<Exposure>& exposures) {
 void describeAgeRisk(Finding& finding, const QString& group, const Exposure& worst) {
     const QString& topic = worst.partition.topic;
     const qint64 leftMs = worst.limits.ms - worst.ageMs;
-    const QString age = diagnosis::roundSpanText(worst.ageMs), limit = format::duration(worst.limits.ms);
+    const QString age = diagnosis::spanText(worst.ageMs), limit = format::duration(worst.limits.ms);
     finding.evidence.headline =
-        (worst.isAgeExact ? Text::tr("Its next message is about %1 old, and retention.ms is %2.")
+        (worst.isAgeExact ? Text::tr("Its next message is %1 old, and retention.ms is %2.")
                           : Text::tr("Its next message is at least %1 old, and retention.ms is %2."))
             .arg(age, limit);
     if (leftMs <= 0) {
