@@ -119,6 +119,8 @@ private:
         const Counter* truth = nullptr;
         double fastest = 0;
         qint64 commitMs = 0;
+
+        [[nodiscard]] bool isQuiet() const { return key.entity == u"audit" || key.entity == u"auditor"; }
     };
 
     /// Only a Samsa that watches can tell when resent messages arrived.
@@ -130,17 +132,19 @@ private:
 
     /// A quiet topic has long pieces, and a part of a piece is never called exact. Its amount must still be right.
     [[nodiscard]] bool isReconstructed(const Line& line, const series::Total& total, const Span& step) const {
-        const QString& name = line.key.entity;
-        const bool isQuiet = name == u"audit" || name == u"auditor";
         const double error = std::abs(total.amount - line.truth->between(step.fromMs, step.toMs));
         return total.isExact || undatedIn(line, {step.fromMs - 2 * kMinuteMs, step.toMs + 2 * kMinuteMs}) > 0 ||
-               (isQuiet && error <= toleranceOf(line));
+               (line.isQuiet() && error <= toleranceOf(line, step));
     }
 
-    /// Nobody knows when between two polls, or two commits, a message came.
-    static double toleranceOf(const Line& line) {
+    /// Nobody knows when between two polls, or two commits, a message came. A quiet topic's rate does not tell how
+    /// many came that close to the ends of the span, so they are counted.
+    static double toleranceOf(const Line& line, const Span& span) {
+        const qint64 doubtMs = line.commitMs + kPollMaxMs;
         const double fastest = line.key.scope == Scope::Group ? std::min(line.fastest, 200.0) : line.fastest;
-        return 2 + fastest * static_cast<double>(line.commitMs + kPollMaxMs) / 1000;
+        const auto around = [&](qint64 timeMs) { return line.truth->between(timeMs - doubtMs, timeMs + doubtMs); };
+        return std::max(2 + fastest * static_cast<double>(doubtMs) / 1000,
+                        line.isQuiet() ? around(span.fromMs) + around(span.toMs) : 0);
     }
 
     void load(series::PastView& view, const Span& span, int columns) {
@@ -156,7 +160,7 @@ private:
             const bool isRead = line.key.quantity == Quantity::ReadPerSecond;
             const series::Total total = view.total(line.key, span.fromMs, span.toMs);
             const double truth = line.truth->between(span.fromMs, span.toMs);
-            const double tolerance = toleranceOf(line) + undatedIn(line, span);
+            const double tolerance = toleranceOf(line, span) + undatedIn(line, span);
             const QString said =
                 u"%1 from %2: Samsa counts %3, and the model %4."_s.arg(line.key.entity, timeText(span.fromMs))
                     .arg(total.amount)
