@@ -103,9 +103,19 @@ CommitStep commitStepOf(const Trail& ends, const Trail::Point& before, const Tra
 }
 
 /// Any consumer commits even steps if its producer writes even batches, or at a constant rate. But it leaves nothing,
-/// and the steps that one poll finds are no closer together than their messages were written.
-bool showsBatch(const CommitStep& step, qint64 batch) {
-    return step.rest > 2 || (step.ahead % batch != 0 && static_cast<double>(step.length - batch) > step.written + 2);
+/// and one poll finds several of its steps only if there was time to write their messages.
+bool showsBatch(QList<CommitStep> steps, qint64 batch) {
+    // A consumer's first step may have any length. If it has got stuck, so may its last, which also leaves a rest.
+    const qint64 firstMs = std::ranges::min(steps, {}, &CommitStep::timeMs).timeMs;
+    const qint64 lastMs = std::ranges::max(steps, {}, &CommitStep::timeMs).timeMs;
+    steps.removeIf([lastMs](const CommitStep& step) { return step.timeMs == lastMs; });
+    const auto leavesRest = [](const CommitStep& step) { return step.rest > 2; };
+    const auto isSingle = [=](const CommitStep& step) { return step.timeMs > firstMs && step.length == batch; };
+    const auto isSeveralAtOnce = [batch](const CommitStep& step) {
+        return step.ahead % batch != 0 && static_cast<double>(step.length - batch) > step.written + 2;
+    };
+    return std::ranges::any_of(steps, leavesRest) ||
+           (std::ranges::any_of(steps, isSingle) && std::ranges::any_of(steps, isSeveralAtOnce));
 }
 
 /// The number that divides every commit, if the reader leaves no more than a part of that uncommitted.
@@ -126,11 +136,7 @@ qint64 batchOf(const History& history, const Reader& reader) {
     }
     if (steps.size() < 2 || std::ranges::max(steps, {}, &CommitStep::rest).rest >= 1.5 * static_cast<double>(batch))
         return 0;
-    // The last commit of a consumer that has got stuck leaves a rest too, so only earlier ones count.
-    const qint64 lastMs = std::ranges::max(steps, {}, &CommitStep::timeMs).timeMs;
-    const auto isProof = [&](const CommitStep& step) { return step.timeMs < lastMs && showsBatch(step, batch); };
-    return history.group.startsWith(u"connect-") || (steps.size() >= 4 && std::ranges::any_of(steps, isProof)) ? batch
-                                                                                                               : 0;
+    return history.group.startsWith(u"connect-") || (steps.size() >= 4 && showsBatch(steps, batch)) ? batch : 0;
 }
 
 std::optional<qint64> medianAgeMs(const Reader& reader, Troughs troughs) {
