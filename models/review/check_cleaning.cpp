@@ -2,10 +2,9 @@
 // sizes alone, so it does not know how many old values there are.
 #include "models/base/names.h"
 #include "models/changes/batch_change.h"
-#include "models/review/checks.h"
 #include "models/review/text.h"
+#include "models/review/topic_storage.h"
 #include "models/topics/alter_config.h"
-#include "models/topics/cleanup_settings.h"
 #include "models/topics/setting_guide.h"
 
 namespace models::review {
@@ -14,59 +13,49 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr qint64 kCleaningDayMs = 86'400'000;
 /// A longer wait for compaction is reported.
-constexpr qint64 kLongestCleaningWaitMs = 31 * kCleaningDayMs;
+constexpr qint64 kLongestCleaningWaitMs = 31 * kStorageDayMs;
 /// At this dirty ratio, a log grows to twenty times its compacted size before the cleaner runs.
 constexpr double kUnreachableDirtyRatio = 0.95;
 
-struct CompactedTopic {
-    const client::TopicState* state = nullptr;
+struct CompactedTopic : StoredTopic {
     const Settings* reported = nullptr;
-    topics::CleanupSettings settings;
-    qint64 bytes = 0;           ///< On all replicas, or -1 if a size is unknown.
     bool fillsSegments = false; ///< Some partition fills a segment within the longest wait, or may do so.
+
+    [[nodiscard]] bool hasSize() const {
+        return std::ranges::none_of(logs, [](const auto& log) { return log.second.bytes < 0; });
+    }
 };
 
 /// A burst of writes counts as a day's.
 bool fillsSegmentInTime(const topics::CleanupSettings& settings, const PartitionLog& log, qint64 nowMs) {
-    const qint64 ageMs = std::clamp(nowMs - log.oldestMs, kCleaningDayMs, kLongestCleaningWaitMs);
+    const qint64 ageMs = std::clamp(nowMs - log.oldestMs, kStorageDayMs, kLongestCleaningWaitMs);
     const double expected = static_cast<double>(log.bytes) * kLongestCleaningWaitMs / static_cast<double>(ageMs);
     return log.bytes < 0 || rollsBySize(settings, static_cast<std::uint64_t>(expected), 1);
 }
 
 QList<CompactedTopic> compactedTopicsIn(const Facts& facts) {
     QList<CompactedTopic> all;
-    for (const auto& state : facts.metadata.topics) {
-        const auto* reported = facts.settingsOf(state.name);
-        if (reported == nullptr || !reported->text(u"cleanup.policy"_s).contains(u"compact"))
-            continue;
-        topics::SettingValues values;
-        for (const auto& entry : reported->entries)
-            values.insert(entry.name, entry.value.value_or(QString()));
-        CompactedTopic topic{&state, reported, topics::CleanupSettings::of(values)};
-        for (const auto& partition : state.partitions) {
-            const auto log = facts.logs.value({state.name, partition.partition});
-            topic.bytes = topic.bytes < 0 || log.bytes < 0 ? -1 : topic.bytes + log.bytes * partition.replicas.size();
-            topic.fillsSegments = topic.fillsSegments || fillsSegmentInTime(topic.settings, log, facts.nowMs);
-        }
-        all.append(topic);
+    for (const auto& stored : storedTopics(facts)) {
+        const auto fills = [&](const auto& log) { return fillsSegmentInTime(stored.cleanup, log.second, facts.nowMs); };
+        if (stored.cleanup.compact)
+            all.append({stored, facts.settingsOf(stored.name), std::ranges::any_of(stored.logs, fills)});
     }
     return all;
 }
 
 /// Kafka Streams sets the lag of a versioned store's changelog to the history that the store must keep.
 bool waitsForMinLag(const CompactedTopic& topic) {
-    return topic.settings.minCompactionLagMs > kLongestCleaningWaitMs && !topic.state->name.endsWith(u"-changelog");
+    return topic.cleanup.minCompactionLagMs > kLongestCleaningWaitMs && !topic.name.endsWith(u"-changelog");
 }
 
 bool waitsForDirtyRatio(const CompactedTopic& topic) {
-    return topic.settings.minCleanableDirtyRatio >= kUnreachableDirtyRatio &&
-           topic.settings.maxCompactionLagMs > kLongestCleaningWaitMs;
+    return topic.cleanup.minCleanableDirtyRatio >= kUnreachableDirtyRatio &&
+           topic.cleanup.maxCompactionLagMs > kLongestCleaningWaitMs;
 }
 
 bool waitsForRoll(const CompactedTopic& topic) {
-    return rollAfterMs(topic.settings) > kLongestCleaningWaitMs && topic.bytes > 0 && !topic.fillsSegments;
+    return rollAfterMs(topic.cleanup) > kLongestCleaningWaitMs && topic.bytes > 0 && !topic.fillsSegments;
 }
 
 /// A setting of topics that keeps the log cleaner away.
@@ -98,12 +87,12 @@ Finding cleaningFinding(const QString& key, const QList<CompactedTopic>& all, co
         table.columns.append({u"setting"_s, setting});
     qint64 bytes = 0;
     for (const auto& topic : all) {
-        const QString& name = topic.state->name;
+        const QString& name = topic.name;
         finding.subjects.append(name);
-        table.rows.append({name, {{name}, bytesCell(topic.bytes)}});
+        table.rows.append({name, {{name}, bytesCell(topic.hasSize() ? topic.bytes : -1)}});
         if (!setting.isEmpty())
             table.rows.last().cells.append({topics::settingShown(setting, topic.reported->text(setting))});
-        bytes += std::max<qint64>(0, topic.bytes);
+        bytes += topic.bytes;
     }
     finding.severity = bytes >= kModerateBytes ? Severity::Moderate : Severity::Minor;
     return finding;
@@ -111,7 +100,7 @@ Finding cleaningFinding(const QString& key, const QList<CompactedTopic>& all, co
 
 /// It removes every obstacle of the topic, because one alone would keep it uncompacted.
 topics::AlterConfig withoutCleaningObstacles(const CompactedTopic& topic, const QList<CleaningObstacle>& obstacles) {
-    topics::AlterConfig change{{client::ResourceKind::Topic, topic.state->name}, {}};
+    topics::AlterConfig change{{client::ResourceKind::Topic, topic.name}, {}};
     for (const auto& obstacle : obstacles)
         if (obstacle.applies(topic))
             change.changes.append({client::ConfigChange::Op::Set, obstacle.setting, obstacle.remedy});
@@ -124,7 +113,7 @@ Finding obstacleFinding(const CleaningObstacle& obstacle, const QList<CompactedT
     const auto& first = all.first();
     finding.sentence = all.size() == 1
                            ? Text::tr("%1 is hardly ever compacted, because %2 is %3.")
-                                 .arg(first.state->name, obstacle.setting,
+                                 .arg(first.name, obstacle.setting,
                                       topics::settingShown(obstacle.setting, first.reported->text(obstacle.setting)))
                            : Text::tr("%1 topics are hardly ever compacted, because of %2.")
                                  .arg(format::count(all.size()), obstacle.setting);
@@ -140,9 +129,8 @@ Finding obstacleFinding(const CleaningObstacle& obstacle, const QList<CompactedT
 
 QList<Finding> obstacleFindings(QList<CompactedTopic> open) {
     // Retention bounds the first kind, and the settings of the second belong to another program.
-    open.removeIf([](const CompactedTopic& topic) {
-        return topic.settings.hasRetentionLimit() || isInternalTopic(topic.state->name);
-    });
+    open.removeIf(
+        [](const CompactedTopic& topic) { return topic.cleanup.hasRetentionLimit() || isInternalTopic(topic.name); });
     const auto obstacles = cleaningObstacles();
     QList<Finding> findings;
     for (const auto& obstacle : obstacles) {
@@ -188,8 +176,7 @@ Result<Checked> checkNeverCompacted(const Facts& facts) {
     Checked checked{obstacleFindings(all)};
     if (all.isEmpty())
         return checked;
-    if (!facts.directories)
-        checked.completeness = Certainty::atLeast(facts.directories.error().why);
+    checked.completeness = directoryCompleteness(facts);
     if (!facts.brokerSettings)
         checked.completeness = Certainty::atLeast(facts.brokerSettings.error().why);
     else if (const auto finding = missingCleanerFinding(*facts.brokerSettings, all))

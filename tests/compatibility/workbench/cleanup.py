@@ -47,9 +47,9 @@ class Cluster:
         self.has_lab_clock = clock == "lab"
         self.unit_ms = HOUR_MS if self.has_lab_clock else 1000
         self.ahead_ms = 0
+        self.written: Counter = Counter()
         self.config = {"bootstrap.servers": os.environ["BOOTSTRAP_SERVERS"]}
         self.by_name = ("-c", os.environ["SAMSA_CLUSTER"])
-        self.by_address = ("-b", os.environ["BOOTSTRAP_SERVERS"])
         self.admin = AdminClient(self.config)
         self.producer = Producer(self.config | {"linger.ms": 50})
 
@@ -72,6 +72,7 @@ class Cluster:
         for key, value in messages:
             self.producer.produce(topic, value, key, timestamp=int(time.time() * 1000 - age_ms))
         assert self.producer.flush(60) == 0
+        self.written[topic] += len(messages)
 
     def offsets(self, topics: list[str]) -> Offsets:
         consumer = Consumer(self.config | {"group.id": "check", "enable.auto.commit": False, "fetch.wait.max.ms": 10,
@@ -89,8 +90,14 @@ class Cluster:
         consumer.close()
         return found
 
-    def row(self, topic: str, door: tuple[str, str]) -> dict:
-        return json.loads(samsa("topic", "compaction", topic, *door, "--json"))["partitions"][0]
+    def is_whole(self, topic: str) -> bool:
+        return len(self.offsets([topic])[topic]) == self.written[topic]
+
+    def row(self, topic: str, as_remote: bool = False) -> dict:
+        """Another profile takes the cluster for a remote one, so it sees neither its files nor the lab's clock."""
+        door = ("-b", os.environ["BOOTSTRAP_SERVERS"]) if as_remote else self.by_name
+        profile = {"SAMSA_HOME": os.environ["SAMSA_HOME"] + "/other"} if as_remote else {}
+        return json.loads(samsa("topic", "compaction", topic, *door, "--json", env=profile))["partitions"][0]
 
 
 def random_settings(dice: random.Random, unit_ms: int) -> dict[str, object]:
@@ -127,9 +134,9 @@ def random_ages(dice: random.Random) -> list[float]:
     return ages
 
 
-def forecast(cluster: Cluster, topic: str, door: tuple[str, str]) -> Forecast:
+def forecast(cluster: Cluster, topic: str, as_remote: bool = False) -> Forecast:
     asked_ms = cluster.now_ms()
-    row = cluster.row(topic, door)
+    row = cluster.row(topic, as_remote)
     times = [(row["nextDeletionMs"], row["deletionIsCertain"]), (row["nextCompactionMs"], row["compactionIsCertain"])]
     earliest = min((ms for ms, _ in times if ms is not None), default=math.inf)
     promised = min((ms for ms, is_certain in times if ms is not None and is_certain), default=math.inf)
@@ -148,20 +155,19 @@ class Trial:
         self.cluster.create(self.settings)
         for topic in self.topics:
             write_randomly(self.cluster, self.dice, topic, random_ages(self.dice))
-        for number in range(ROUNDS):
-            self.round(is_first=number == 0)
+        for _ in range(ROUNDS):
+            self.round()
             for topic in self.dice.sample(self.topics, TOPICS // 2):
                 write_randomly(self.cluster, self.dice, topic, [0])
         for deleted in self.cluster.admin.delete_topics(self.topics).values():
             deleted.result()
 
-    def round(self, is_first: bool) -> None:
+    def round(self) -> None:
         before = self.cluster.offsets(self.topics)
-        forecasts = [forecast(self.cluster, topic, self.cluster.by_name) for topic in self.topics]
-        if not self.cluster.has_lab_clock or (is_first and self.cluster.ahead_ms == 0):
-            # By its address, the cluster is like any other: Samsa sees neither its files nor the lab's clock.
-            forecasts += [forecast(self.cluster, topic, self.cluster.by_address) for topic in self.topics
-                          if self.settings[topic]["cleanup.policy"] == "delete"]
+        forecasts = [forecast(self.cluster, topic) for topic in self.topics]
+        if self.cluster.ahead_ms == 0:
+            forecasts += [forecast(self.cluster, topic, as_remote=True) for topic in self.topics
+                          if self.is_predictable_remotely(topic)]
         held = self.cluster.offsets(self.topics)
         if self.cluster.has_lab_clock:
             self.jump(forecasts, held)
@@ -172,6 +178,12 @@ class Trial:
                 self.await_loss(each, before, "certain losses came")
         if not self.cluster.has_lab_clock:
             self.roll_what_waits_for_a_write(forecasts, before)
+
+    def is_predictable_remotely(self, topic: str) -> bool:
+        """Without the files, segments are only estimated once jitter or an earlier compaction has moved them."""
+        settings = self.settings[topic]
+        return settings["cleanup.policy"] == "delete" or (
+            settings["segment.jitter.ms"] == 0 and self.cluster.is_whole(topic))
 
     def jump(self, forecasts: list[Forecast], held: Offsets) -> None:
         """Stops the clock just before the next forecasts, and then just after them."""
@@ -224,7 +236,7 @@ def fixes_let_compaction_run(cluster: Cluster) -> None:
         cluster.write(cause, [("key", "old")] * 10, age_ms=10 * day_ms)
         cluster.write(cause, [("other", "new")])
     for cause in obstacles:
-        check(f"{cause} is named as what holds compaction back", cause in cluster.row(cause, cluster.by_name)["heldBackBy"])
+        check(f"{cause} is named as what holds compaction back", cause in cluster.row(cause)["heldBackBy"])
     refusal = samsa("topic", "set", "min-lag", "max.compaction.lag.ms=1d", "--plan", *cluster.by_name, code=(1, 2),
                     with_errors=True)
     refused = cluster.admin.create_topics([NewTopic("refused", 1, 1, config={
