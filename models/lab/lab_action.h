@@ -22,6 +22,7 @@ struct LabAction {
     QString cluster; ///< The name of the local cluster.
     QStringList words = {};
     QString script = {};
+    bool isPreviewed = false; ///< See localcluster::previewStop().
     SAMSA_CHANGE(LabAction);
     [[nodiscard]] QString auditKind() const;
 };

@@ -52,8 +52,12 @@ Result<Plan> planFault(const LabAction& action, const LabCall& call, const opera
         plan.safety = Safety::Disruptive;
         plan.losses.append(LabText::tr("Messages that only the leader has are lost."));
     }
-    if (const auto stopped = brokersStoppedBy(fault); !stopped.isEmpty())
+    if (const auto stopped = brokersStoppedBy(fault); !stopped.isEmpty() && !action.isPreviewed) {
         localcluster::previewStop(action.cluster, stopped, context, plan);
+        LabAction previewed = action;
+        previewed.isPreviewed = true;
+        plan.change = previewed;
+    }
     return plan;
 }
 

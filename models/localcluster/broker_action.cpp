@@ -184,8 +184,12 @@ void previewStop(const QString& cluster, const QList<int>& brokers, const operat
 Result<operations::Plan> BrokerAction::plan(operations::Context& context) const {
     const auto state = TRY(brokerState(*this, context));
     auto plan = planBrokerAction(*this, QLatin1String(stateName(state)));
-    if (state == NodeState::Running && (kind == Kind::Kill || kind == Kind::Pause || kind == Kind::Restart))
+    const bool stops =
+        state == NodeState::Running && (kind == Kind::Kill || kind == Kind::Pause || kind == Kind::Restart);
+    if (stops && !isPreviewed) {
         previewStop(cluster, {broker}, context, plan);
+        plan.change = BrokerAction{kind, cluster, broker, true};
+    }
     return plan;
 }
 

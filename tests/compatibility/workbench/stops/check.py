@@ -196,6 +196,9 @@ def random_layouts_fail_as_predicted(cluster: Cluster, seed: int) -> None:
             stop(cluster, [chance.choice([1, 2, 3])])
         cluster.start_all()
     for rack, brokers in RACKS.items():
+        # After the restarts, the leaders have gathered on the brokers that were stopped first.
+        samsa("partition", "elect", "-c", NAME, "--yes")
+        cluster.await_state("the first replicas lead", lambda state: state.leader == state.replicas[0])
         stop(cluster, brokers, "--rack", rack)
         cluster.start_all()
 
