@@ -66,7 +66,7 @@ models::Result<int> runParsed(const models::operations::Operation& operation, co
     }
     const QString output = parsed.builtIn.text(QStringLiteral("output"));
     if (parsed.builtIn.text(QStringLiteral("out")) == u"-")
-        return models::fail(models::ErrorCode::Invalid, {}, Text::tr("--output needs the name of a file"));
+        return models::fail(models::ErrorCode::Invalid, {}, Text::tr("give the name of a file instead of -"));
     for (const auto& name : arguments.names()) // A name with @ holds the path of an input.
         for (const auto& written : {output, parsed.builtIn.text(QStringLiteral("out"))})
             if (name.startsWith(u'@') && QFileInfo::exists(written) &&

@@ -45,7 +45,7 @@ PlainTable findingTable(const QList<Finding>& findings, const operations::Cluste
                             {nameOf(finding.severity)},
                             operations::listCell(finding.subjects),
                             {finding.sentence},
-                            {.text = explanation(finding.certainty), .json = toJson(finding.certainty)},
+                            {.text = doubtOf(finding), .json = toJson(finding.certainty)},
                             evidenceCell(finding.evidence),
                             operations::timeCell(finding.foundMs),
                             operations::flagCell(finding.isAccepted()),
@@ -88,7 +88,7 @@ Result<operations::Answer> describeFinding(const operations::Arguments& argument
     if (!finding.fix.table.rows.isEmpty())
         answer.sections.append({.id = u"afterFix"_s, .title = Text::tr("After the fix"), .table = finding.fix.table});
     if (!finding.certainty.isExact())
-        answer.notes.append(explanation(finding.certainty));
+        answer.notes.append(doubtOf(finding));
     return answer;
 }
 

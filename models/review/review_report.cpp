@@ -34,7 +34,7 @@ void addFindingTo(report::Report& report, const Finding& finding, const operatio
                    finding.severity == Severity::Severe && !finding.isAccepted());
     report.addParagraph(acceptanceText(finding));
     report.addParagraph(finding.evidence.headline);
-    report.addNote(explanation(finding.certainty));
+    report.addNote(doubtOf(finding));
     if (finding.evidence.forecast)
         report.addChart(chartOf(*finding.evidence.forecast));
     report.addTable(evidenceTableOf(finding));
@@ -115,6 +115,13 @@ report::Chart chartOf(const Forecast& forecast) {
     for (const report::Line& line : std::as_const(chart.lines))
         chart.toMs = std::max(chart.toMs, line.points.last().timeMs);
     return chart;
+}
+
+QString doubtOf(const Finding& finding) {
+    const Certainty& certainty = finding.certainty;
+    return certainty.isExact() || certainty.reason.isEmpty()
+               ? explanation(certainty)
+               : Text::tr("This is not certain, because %1.").arg(certainty.reason);
 }
 
 QString acceptanceText(const Finding& finding) {

@@ -26,6 +26,8 @@ QList<std::pair<QString, QString>> checkedByArea(const Review& review);
 /// The table of a finding's evidence. Where it has none, it lists the subjects that the sentence does not name.
 PlainTable evidenceTableOf(const Finding& finding);
 report::Chart chartOf(const Forecast& forecast);
+/// Why a finding is not certain, as a sentence. It is empty if the finding is.
+QString doubtOf(const Finding& finding);
 /// "Accepted on 2 Jan 2027: Only test data."
 QString acceptanceText(const Finding& finding);
 

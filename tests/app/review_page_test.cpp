@@ -91,7 +91,7 @@ private slots:
             REQUIRE(shown<Row>(rig).first()->accessibleName().contains(u"forgotten"));
             keepPicture(rig, u"one"_s);
             rig.trigger(u"review.fix"_s);
-            tests::CountingUser(rig.desk()).confirm();
+            tests::CountingUser(rig.desk()).confirm(u"forgotten"_s);
             UNTIL(rig.text().contains(u"No risks were found"));
             REQUIRE(rig.text().contains(u"What was checked"));
             QCOMPARE(subTabCount(rig, key), QString());

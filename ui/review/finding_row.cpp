@@ -1,5 +1,6 @@
 #include "ui/review/finding_row.h"
 
+#include "models/review/review_report.h"
 #include "ui/shell/pieces.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/style.h"
@@ -63,9 +64,9 @@ FindingRow::FindingRow(const models::review::Finding& finding, const shell::Clus
     setCheckable(true);
     setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     setAccessibleName(tr("%1: %2").arg(titleOf(finding.severity), finding.sentence));
-    setAccessibleDescription(explanation(finding.certainty));
+    setAccessibleDescription(doubtOf(finding));
     m_sentence->set(finding.sentence, subjectsInSentence(finding), names);
-    m_sentence->setDoubt(explanation(finding.certainty), finding.doubted);
+    m_sentence->setDoubt(doubtOf(finding), finding.doubted);
     (new QHBoxLayout(this))->addWidget(m_sentence);
     fitMargins();
 }
