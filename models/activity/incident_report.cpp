@@ -35,7 +35,7 @@ QList<report::Chart> chartsOfGroup(const GroupPast& past) {
                             .lines = {{Text::tr("lag"), pointsOfGroup(past, Lag), kReportLagColour, true}},
                             .doubts = doubtNotes(Text::tr("The lag"), seriesOfGroup(past, Lag))};
     const report::Chart rates{
-        .title = Text::tr("Written and read"),
+        .title = Text::tr("Written and read (per second)"),
         .unit = series::Unit::MessagesPerSecond,
         .fromMs = past.period.fromMs,
         .toMs = past.period.toMs,

@@ -79,6 +79,8 @@ bool hasValue(const Line& line) {
 }
 
 QString legendOf(const Chart& chart) {
+    if (chart.lines.size() == 1)
+        return {};
     QString markup;
     for (const Line& line : chart.lines) {
         const QString name = hasValue(line) ? line.name : ReportText::tr("%1 (unknown)").arg(line.name);

@@ -70,6 +70,7 @@ private slots:
         report.addTable({{{u"id"_s, name}}, {{name, {{name}}}}});
         auto chart = lagChart({1, 2});
         chart.title = chart.lines.first().name = name;
+        chart.lines.append({u"other"_s});
         chart.marks = {{kNow - kHour, name}};
         chart.doubts = {name};
         report.addChart(chart);
