@@ -37,6 +37,14 @@ void runCheck(const Check& check, const Facts& facts, Review& result) {
     }
 }
 
+/// "a, b and 8 other checks"
+QString someChecks(QStringList titles) {
+    constexpr qsizetype kNamed = 2;
+    if (const auto others = static_cast<int>(titles.size() - kNamed); others > 1)
+        titles = titles.first(kNamed) << Text::tr("%n other check(s)", nullptr, others);
+    return QLocale().createSeparatedList(titles);
+}
+
 } // namespace
 
 QList<Check> allChecks() {
@@ -92,7 +100,7 @@ QString notCheckedLine(const Review& review) {
     }
     QStringList clauses;
     for (const auto& reason : reasons)
-        clauses.append(Text::tr("%1, because %2").arg(QLocale().createSeparatedList(titles.value(reason)), reason));
+        clauses.append(Text::tr("%1, because %2").arg(someChecks(titles.value(reason)), reason));
     return clauses.isEmpty() ? QString() : Text::tr("Not checked: %1.").arg(clauses.join(u"; "));
 }
 

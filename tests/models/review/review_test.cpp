@@ -35,6 +35,14 @@ private slots:
         QVERIFY(result.checked.isEmpty());
         QCOMPARE(notCheckedLine(result), u"Not checked: wide rights, because this login may not read the ACLs."_s);
     }
+    void manyChecksWithOneReasonAreCounted() {
+        Review result;
+        for (const auto& title : {u"racks"_s, u"replicas"_s, u"elections"_s, u"growth"_s})
+            result.gaps.append({title, title, u"nobody answers"_s});
+        const QString line = notCheckedLine(result);
+        QVERIFY2(line.contains(u"replicas") && line.contains(u"2 other check") && !line.contains(u"growth"),
+                 qPrintable(line));
+    }
     void everyCheckHasItsOwnKind() {
         QSet<QString> kinds;
         const auto checks = allChecks();
