@@ -64,14 +64,17 @@ void takeSettings(const QList<client::ConfigEntry>& entries, SavedTopic& topic) 
     }
 }
 
-/// What a request for many topics has not brought is asked for one by one.
-void readSettings(operations::Context& context, wire::AdminClient& admin, QList<TopicSurvey>& surveys) {
+/// What a request for many topics has not brought is asked for one by one. An estimate needs only a few settings.
+void readSettings(operations::Context& context, wire::AdminClient& admin, bool isEstimate,
+                  QList<TopicSurvey>& surveys) {
     using Configs = wire::MaintenanceClient::Configs;
     QStringList names;
     for (const auto& survey : std::as_const(surveys))
         names.append(survey.topic.name);
-    const Configs known =
-        state::hasBulkTopics(context) ? admin.maintenance().topicConfigs(names, {}).value_or(Configs()) : Configs();
+    Configs known;
+    if (state::hasBulkTopics(context))
+        known =
+            admin.maintenance().topicConfigs(names, isEstimate ? kLastingSettings : QStringList()).value_or(Configs());
     TopicSurvey* const all = surveys.data();
     (void)inParallel(surveys.size(), kQuestionThreads, [&](qsizetype i, int) -> Result<void> {
         SavedTopic& topic = all[i].topic;
@@ -411,7 +414,7 @@ Result<Survey> surveyCluster(operations::Context& context, const Archive& archiv
         survey.topics.append(each);
     }
     TRY(readMasks(context, request, survey));
-    readSettings(context, *admin, survey.topics);
+    readSettings(context, *admin, saving == nullptr, survey.topics);
     if (saving == nullptr) {
         TRY(estimateCut(context, request, survey.topics));
         TRY(compareWithPlace(archive, request.isFull, nullptr, survey));

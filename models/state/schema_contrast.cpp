@@ -10,6 +10,8 @@
 namespace models::state {
 namespace {
 
+using namespace Qt::StringLiterals;
+
 constexpr qsizetype kContrastLinesMax = 10;
 
 QStringList referenceLines(const registry::SchemaDraft& schema) {
@@ -19,10 +21,12 @@ QStringList referenceLines(const registry::SchemaDraft& schema) {
     return lines;
 }
 
-/// Indentation and final commas are left out, because a new field changes those of its neighbours.
+/// Each object of a list gets a line, without indentation and commas, so that a new field leaves its neighbours alone.
 QString comparableLines(const registry::SchemaDraft& schema) {
+    QString text = readableSchema(schema);
+    text.replace("[{"_L1, "[\n{"_L1).replace("}, {"_L1, "}\n{"_L1).replace("}]"_L1, "}\n]"_L1);
     QStringList lines;
-    for (const auto& line : readableSchema(schema).split(u'\n', Qt::SkipEmptyParts))
+    for (const auto& line : text.split(u'\n', Qt::SkipEmptyParts))
         lines.append((line.endsWith(u',') ? line.chopped(1) : line).trimmed());
     if (!schema.contract.isEmpty())
         lines.append(QString::fromUtf8(QJsonDocument(schema.contract).toJson(QJsonDocument::Compact)));

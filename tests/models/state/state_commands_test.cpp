@@ -294,6 +294,9 @@ private slots:
     }
 
     void whatEitherSideMayNotReadIsNotMissing() {
+        QFile password(m_home.path() + u"/vault-password"_s);
+        QVERIFY(password.open(QIODevice::WriteOnly) && password.write("correct horse battery") > 0 && password.flush());
+        qputenv("SAMSA_VAULT_PASSWORD_FILE", password.fileName().toUtf8());
         VERIFY_EXIT(
             samsa(u"connection add blind --yes --file %1/clusters/dev/security/alice.properties --servers %2"_s.arg(
                 m_home.path(), m_dev.value(u"bootstrapServers").toString())),
