@@ -76,7 +76,7 @@ class Cluster:
         self.down.clear()
         self.await_rest()
 
-    def failures(self, has_quorum: bool) -> Failures:
+    def failures(self, before: dict[Partition, probe.State], has_quorum: bool) -> Failures:
         """Writes to every partition with acks=all. Without a quorum, a write that waits for a dead replica times out."""
         states = self.states()
         found: Failures = {"offline": set(), "blocked": set()}
@@ -91,6 +91,10 @@ class Cluster:
                     found["blocked"].add(name)
                 elif code != 0:
                     raise ConnectionError(f"{name} answered with the error {code}")
+        # On a busy machine, the controller may fence a running broker for a moment. That is not the stop's doing.
+        for name, state in self.states().items():
+            if state != states[name] or set(before[name].in_sync) - self.down - set(state.in_sync):
+                raise ConnectionError(f"{name} has not settled: {state}")
         return found
 
 
@@ -116,7 +120,7 @@ def stop(cluster: Cluster, brokers: list[int], *words: object) -> dict[str, Any]
         cluster.await_state("the controller has noticed the stop",
                             lambda state: state.leader < 0 or not cluster.down & set(state.in_sync))
     predicted = {section: named_in(answer, section) for section in ("offline", "blocked")}
-    found = wait("every leader answers", lambda: cluster.failures(has_quorum), ignoring=OSError)
+    found = wait("every leader answers", lambda: cluster.failures(before, has_quorum), ignoring=OSError)
     for section, partitions in found.items():
         equal(f"the {section} partitions without {cluster.down}", sorted(partitions), sorted(predicted[section]))
     equal("the unclean elections", {name for name, state in cluster.states().items()
