@@ -39,7 +39,7 @@ std::optional<PlainRow> skewOf(const Facts& facts, const StoredTopic& topic) {
         return std::nullopt;
     return PlainRow{topic.name,
                     {{topic.name},
-                     {Text::tr("%1 of %2").arg(largest.partition).arg(topic.logs.size()), largest.partition},
+                     idCell(largest.partition),
                      bytesCell(topic.largestPartitionBytes),
                      shareCell(largestBytes / bytes)}};
 }
