@@ -97,6 +97,13 @@ bool applies(const AclRule& rule, const Question& question, AclOperation operati
     return request.isAllowedBy(security::Authorizer(security::Authorizer::Options()), operation) != denies;
 }
 
+/// Before a broker looks at a new topic's own ACLs, it lets those create it who have Create on the cluster.
+std::optional<Question> clusterQuestionFor(const Question& question, AclOperation operation) {
+    if (question.resource != AclResource::Topic || operation != AclOperation::Create)
+        return std::nullopt;
+    return Question{question.principal, question.host, AclResource::Cluster, kClusterName};
+}
+
 auto narrowness(const AclRule& rule, AclOperation operation) {
     const int pattern = isWildcard(rule) ? 0 : rule.pattern == AclPattern::Prefixed ? 1 : 2;
     const int how = rule.operation == operation ? 2 : rule.operation == AclOperation::All ? 1 : 0;
@@ -229,8 +236,11 @@ QList<AclOperation> Evaluator::allowed(const Question& question, const QList<Acl
         for (const auto& rules : index().covering(m_rules, question.resource, question.name))
             request.add(m_rules[rules.begin()->first()]);
     QList<AclOperation> found;
-    std::ranges::copy_if(operations, std::back_inserter(found),
-                         [&](AclOperation each) { return request.isAllowedBy(index().authorizer, each); });
+    for (const auto operation : operations) {
+        const auto onCluster = clusterQuestionFor(question, operation);
+        if (request.isAllowedBy(index().authorizer, operation) || (onCluster && allows(*onCluster, operation)))
+            found.append(operation);
+    }
     return found;
 }
 
@@ -252,6 +262,8 @@ QStringList Evaluator::hostsThatDiffer(Question question, AclOperation operation
 }
 
 Decision Evaluator::decide(const Question& question, AclOperation operation) const {
+    if (const auto onCluster = clusterQuestionFor(question, operation); onCluster && allows(*onCluster, operation))
+        return decide(*onCluster, operation);
     const bool isAllowed = allows(question, operation);
     QList<int> allowing;
     QList<int> denying;

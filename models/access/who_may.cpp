@@ -24,12 +24,14 @@ QString someAskedNames(const QStringList& names) {
     return changes::someOf(texts);
 }
 
-QStringList principalsToList(const Evaluator& evaluator, const Question& question) {
+QStringList principalsToList(const Evaluator& evaluator, const Question& question, AclOperation operation) {
     if (!question.principal.isEmpty())
         return {question.principal};
     QStringList all = evaluator.principalsOn(question.resource, question.name);
     if (all.isEmpty())
         all.append(kAnyUser);
+    if (question.resource == client::AclResource::Topic && operation == AclOperation::Create)
+        all += evaluator.principalsOn(client::AclResource::Cluster, kClusterName) << kAnyUser;
     all += evaluator.settings().superUsers;
     all.removeDuplicates();
     return all;
@@ -130,7 +132,7 @@ QList<Access> accessTo(const Evaluator& evaluator, Question question, const QStr
     QMap<std::tuple<QString, int, Verdict, QStringList>, Access> byAnswer;
     for (const auto& name : names) {
         question.name = name;
-        for (const auto& principal : principalsToList(evaluator, question)) {
+        for (const auto& principal : principalsToList(evaluator, question, operation)) {
             const Decision decision = evaluator.decide({principal, question.host, question.resource, name}, operation);
             if (listsAll && decision.verdict == Verdict::NoRule && decision.hostsThatDiffer.isEmpty())
                 continue;

@@ -27,7 +27,7 @@ USERS = ["ana", "ben", "cy"]
 PASSWORD = "only for this check"
 NAMES = {"topic": ["pay", "pay.eu", "pay.us", "orders"], "group": ["bill", "bill-1", "ship"]}
 PATTERNS = {"topic": ["pay", "pay.", "ord", "pay.*"], "group": ["bill", "bill-", "bill-*"]}
-OPERATIONS = {"topic": "ALL ALL READ WRITE CREATE DELETE ALTER DESCRIBE DESCRIBE_CONFIGS ALTER_CONFIGS".split(),
+OPERATIONS = {"topic": "ALL ALL ALL READ READ WRITE CREATE DELETE ALTER DESCRIBE DESCRIBE_CONFIGS ALTER_CONFIGS".split(),
               "group": "ALL READ READ DELETE DESCRIBE".split()}
 PRINCIPALS = [f"User:{user}" for user in USERS] * 2 + ["User:*", "User:*", "user:ana", "User:b*"]
 HOSTS = ["*"] * 6 + ["127.0.0.1", "127.0.0.1", "192.0.2.1", "localhost"]
@@ -59,10 +59,12 @@ def acl(kind: str, name: str, principal: str, operation: str, host: str = "*", *
 
 
 def random_acl(chance: random.Random, hosts: list[str]) -> AclBinding:
+    if chance.random() < 0.04:  # librdkafka calls the cluster a broker.
+        return acl("broker", "kafka-cluster", chance.choice(PRINCIPALS), "CREATE", chance.choice(hosts))
     kind = chance.choice(["topic", "topic", "group"])
     name = chance.choice(NAMES[kind] + PATTERNS[kind] + ["*"])
     return acl(kind, name, chance.choice(PRINCIPALS), chance.choice(OPERATIONS[kind]), chance.choice(hosts),
-               prefixed=name in PATTERNS[kind] and chance.random() < 0.7, denies=chance.random() < 0.25)
+               prefixed=name in PATTERNS[kind] and chance.random() < 0.7, denies=chance.random() < 0.15)
 
 
 def stored(admin: AdminClient) -> set[AclBinding]:
@@ -143,7 +145,7 @@ def random_acls_are_predicted(admin: AdminClient, seeds: range, hosts: list[str]
     outcomes: list[bool] = []
     for seed in seeds:
         chance = random.Random(seed)
-        acls = {random_acl(chance, hosts) for _ in range(chance.choice([4, 15, 40]))}
+        acls = {random_acl(chance, hosts) for _ in range(chance.choice([6, 30, 60, 60]))}
         replace_acls(admin, acls)
         for user in USERS:
             predicted = predicted_rights(user)

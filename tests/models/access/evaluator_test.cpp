@@ -115,6 +115,13 @@ private slots:
         QCOMPARE(principalOf(u":"_s), u"User::"_s);
         QCOMPARE(principalOf({}), QString());
     }
+    void createOnTheClusterCoversEveryTopic() {
+        auto onCluster = allow(u"a"_s, AclOperation::Create, kClusterName);
+        onCluster.resource = AclResource::Cluster;
+        const Evaluator evaluator({deny(u"a"_s, AclOperation::Create, u"t"_s), onCluster});
+        const auto decision = evaluator.decide({u"User:a"_s, {}, AclResource::Topic, u"t"_s}, AclOperation::Create);
+        QVERIFY(decision.verdict == Verdict::Allowed && decision.rule == 1);
+    }
     void aSubnetIsJudgedAsAWhole() {
         const QList rules{from(allow(u"a"_s, AclOperation::Read, u"t"_s), u"10.0.0.0/8"_s),
                           from(deny(u"a"_s, AclOperation::Read, u"t"_s), u"10.0.0.0/24"_s),
