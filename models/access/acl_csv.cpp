@@ -209,7 +209,7 @@ QString aclsAsCsv(const QList<AclRule>& rules) {
 }
 
 Result<QList<AclRow>> aclsInCsv(const QString& text) {
-    const std::string bytes = text.toStdString();
+    const std::string bytes = (text.contains(u'\n') ? text : QString(text).replace(u'\r', u'\n')).toStdString();
     for (const char separator : kTableSeparators)
         if (const auto table = aclTableIn(bytes, separator))
             return aclRowsOf(*table);

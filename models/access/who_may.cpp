@@ -106,6 +106,7 @@ QStringList namesAskedAbout(const Evaluator& evaluator, const Question& question
     names.sort();
     names.append(QString(glob).replace(u'*', kStandIn));
     names.removeDuplicates();
+    std::stable_partition(names.begin(), names.end(), [](const QString& name) { return !name.contains(kStandIn); });
     return names;
 }
 

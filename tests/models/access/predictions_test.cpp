@@ -270,8 +270,8 @@ private slots:
             return m_rig->plan("acl import", {{"file", text}}).value().change.as<AlterAcls>()->add;
         };
         for (const QString& text : QStringList{with(u","_s, u";"_s), with(u","_s, u"\t"_s), with(u","_s, u" , "_s),
-                                               with(u"\n"_s, u"\r\n\r\n"_s), plain.toLower(), QChar(0xFEFF) + plain,
-                                               u"Our ACLs,,\n"_s + plain, plain + plain})
+                                               with(u"\n"_s, u"\r\n\r\n"_s), with(u"\n"_s, u"\r"_s), plain.toLower(),
+                                               QChar(0xFEFF) + plain, u"Our ACLs,,\n"_s + plain, plain + plain})
             QCOMPARE(added(text), added(plain));
         const auto refusal = [this](const QString& text) {
             return m_rig->change("acl import", {{"file", text}}).error().why;

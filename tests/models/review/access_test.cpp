@@ -6,9 +6,9 @@
 
 #include <QTest>
 
+using namespace models;
+using namespace models::review;
 using namespace Qt::StringLiterals;
-
-namespace models::review {
 
 class AccessReviewTest : public QObject {
     Q_OBJECT
@@ -33,7 +33,9 @@ class AccessReviewTest : public QObject {
         built.facts.users = QList<client::ScramUser>{{u"ana"_s, {}}, {u"ben"_s, {}}};
         return built;
     }
-    static QList<Finding> findingsOf(const FactsBuilder& built) { return review(built.facts, accessChecks()).findings; }
+    static QList<Finding> findingsOf(const FactsBuilder& built) {
+        return models::review::review(built.facts, accessChecks()).findings;
+    }
     static QStringList idsOf(const FactsBuilder& built) {
         QStringList ids;
         for (const auto& finding : findingsOf(built))
@@ -41,15 +43,15 @@ class AccessReviewTest : public QObject {
         ids.sort();
         return ids;
     }
-    static access::Evaluator applyFixes(FactsBuilder& built) {
+    static models::access::Evaluator applyFixes(FactsBuilder& built) {
         for (const auto& finding : findingsOf(built))
-            if (const auto* change = finding.fix.change.as<access::AlterAcls>()) {
+            if (const auto* change = finding.fix.change.as<models::access::AlterAcls>()) {
                 built.facts.acls->removeIf([change](const auto& rule) { return change->remove.contains(rule); });
                 built.facts.acls->append(change->add);
             }
-        return access::Evaluator(*built.facts.acls);
+        return models::access::Evaluator(*built.facts.acls);
     }
-    static bool may(const access::Evaluator& evaluator, const QString& user, Operation operation,
+    static bool may(const models::access::Evaluator& evaluator, const QString& user, Operation operation,
                     const QString& topic) {
         return evaluator.allows({u"User:"_s + user, {}, Resource::Topic, topic}, operation);
     }
@@ -65,7 +67,7 @@ private slots:
                      acl(u"ben"_s, Operation::Read, u"monthly"_s, Resource::Group),
                      acl(u"CN=web,O=Shop"_s, Operation::Write, u"orders"_s),
                      acl(u"ana"_s, Operation::Create, u"made"_s), acl(u"ana"_s, Operation::Write, u"made"_s),
-                     acl(u"node"_s, Operation::ClusterAction, access::kClusterName, Resource::Cluster),
+                     acl(u"node"_s, Operation::ClusterAction, models::access::kClusterName, Resource::Cluster),
                      acl(u"node"_s, Operation::All, u"*"_s), acl(u"plain"_s, Operation::Read, u"payments"_s),
                      acl(u"plain"_s, Operation::Read, u"billing"_s, Resource::Group)});
         QCOMPARE(idsOf(built), QStringList());
@@ -74,7 +76,7 @@ private slots:
     void aWideRightIsNarrowedToWhatMayBeRunning() {
         auto built = cluster({acl(u"ana"_s, Operation::All, u"*"_s),
                               acl(u"ana"_s, Operation::Read, u"billing"_s, Resource::Group),
-                              acl(u"ana"_s, Operation::Alter, access::kClusterName, Resource::Cluster)});
+                              acl(u"ana"_s, Operation::Alter, models::access::kClusterName, Resource::Cluster)});
         QCOMPARE(idsOf(built), QStringList{u"wide-access:User:ana"_s});
         const auto after = applyFixes(built);
         QCOMPARE(idsOf(built), QStringList());
@@ -143,8 +145,5 @@ private slots:
     }
 };
 
-} // namespace models::review
-
-using models::review::AccessReviewTest;
 SAMSA_TEST(AccessReviewTest)
 #include "access_test.moc"
