@@ -166,7 +166,7 @@ public:
             const qint64 notBeforeMs = m_past.problems.isEmpty() ? fromMs : m_past.problems.last().endMs;
             m_past.problems.append(problem);
             if (problem.kind == problems::Problem::Kind::Behind && !problem.beganEarlier)
-                m_past.problems.last().startMs = growthStartMs(partitions, problem.startMs, notBeforeMs);
+                dateSlowness(m_past.problems.last(), partitions, notBeforeMs);
         }
         m_past.record = replayed.record;
         for (const auto& [key, pieces] : replayed.read.asKeyValueRange())
@@ -213,6 +213,19 @@ private:
         return startMs;
     }
 
+    /// The boundaries tell in which step the lag began to grow, and the commits tell when in that step.
+    void dateSlowness(problems::Problem& problem, const QList<PartitionPast>& partitions, qint64 notBeforeMs) const {
+        const qint64 roughMs = growthStartMs(partitions, problem.startMs, notBeforeMs);
+        std::optional<qint64> startMs;
+        for (const PartitionPast& partition : partitions) {
+            const auto ownMs =
+                problem.partitions.contains(partition.name()) ? partition.fellBehindMs(roughMs) : std::nullopt;
+            if (ownMs && *ownMs >= notBeforeMs && *ownMs < problem.seenMs)
+                startMs = std::min(*ownMs, startMs.value_or(*ownMs));
+        }
+        problem.startMs = startMs.value_or(roughMs);
+    }
+
     /// Nothing is known from the end of the last span until this time.
     void endOpenProblem(qint64 timeMs) {
         if (m_past.problems.isEmpty() || !m_past.problems.last().isOpen())
@@ -255,6 +268,14 @@ private:
         return parts;
     }
 
+    [[nodiscard]] series::Pieces inSteps(const series::Pieces& pieces, qint64 fromMs, qint64 toMs) const {
+        series::Pieces parts;
+        for (const Piece& piece : series::overlapping(pieces, fromMs, toMs))
+            parts.append(series::partOf(piece, fromMs, toMs));
+        series::thin(parts, m_past.period.stepMs, m_past.period.toMs);
+        return separateSteps(parts);
+    }
+
     /// The line ends at the last commit, as a watched one does, so the time after that has no doubt.
     [[nodiscard]] Reconstruction readSeries(series::Pieces pieces) const {
         const past::Period& period = m_past.period;
@@ -276,8 +297,9 @@ private:
         if (series.pieces.isEmpty() || m_past.replayed.last().second < period.toMs)
             noteHoleBefore(period.toMs);
         if (period.fromMs % period.stepMs == 0) {
-            series::thin(series.pieces, period.stepMs, period.toMs);
-            series.pieces = separateSteps(series.pieces);
+            // What was read after the watching ended must not be mixed with what was read before in the same step.
+            const qint64 cutMs = std::clamp(m_evidence.watchedUntilMs, period.fromMs, period.toMs);
+            series.pieces = inSteps(series.pieces, period.fromMs, cutMs) + inSteps(series.pieces, cutMs, period.toMs);
         }
         return series;
     }

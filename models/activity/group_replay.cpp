@@ -245,16 +245,6 @@ private:
             problem.seenMs = problem.endMs = resumedMs;
     }
 
-    /// The judge sees a lag only once a lookup has proved it, but the commits tell when it began to grow.
-    void dateSlowness(Problem& problem) const {
-        std::optional<qint64> startMs;
-        for (const auto& partition : std::as_const(problem.partitions))
-            if (const auto ownMs = pastOf(partition).fellBehindMs(problem.startMs))
-                startMs = std::min(*ownMs, startMs.value_or(*ownMs));
-        if (startMs && *startMs < problem.seenMs)
-            problem.startMs = *startMs;
-    }
-
     /// A lag that was already growing when the ends became known began at an earlier time.
     [[nodiscard]] bool beganInHole(const Problem& problem) const {
         constexpr qint64 kFirstReadingsMs = 2 * kReadingsApartMaxMs;
@@ -281,8 +271,6 @@ private:
                 problem.beganEarlier = problem.beganEarlier || beganInHole(problem);
             else if (problem.kind != Problem::Kind::Rebalancing && !problem.isOpen())
                 dateEnd(problem);
-            if (problem.kind == Problem::Kind::Behind && !problem.beganEarlier)
-                dateSlowness(problem);
             if (problem.kind == Problem::Kind::Stopped && mayHaveLost(problem))
                 problem.cause = problems::details::kBeyondRetention.toString();
         }

@@ -42,6 +42,15 @@ Pieces piecesInTimeline(Pieces watched, const timeline::Timeline& timeline) {
     return watched;
 }
 
+/// Where the watched line ends on which the period begins.
+qint64 watchedUntilMs(const Pieces& pieces, const past::Period& period) {
+    qint64 untilMs = period.fromMs;
+    for (const Piece& piece : series::overlapping(pieces, period.fromMs, period.toMs))
+        if (piece.source == series::Source::Watched && piece.startMs <= untilMs)
+            untilMs = piece.endMs;
+    return untilMs;
+}
+
 GroupPast withoutWatchedProblems(GroupPast past, const Pieces& watched, qint64 watchedSinceMs) {
     past.problems.removeIf([&](const auto& problem) { return wasWatchedThroughout(problem, watched, watchedSinceMs); });
     return past;
@@ -152,7 +161,9 @@ Result<QList<Filling>> readTrafficGaps(PastJob& job, const QStringList& topics) 
 
 Result<void> readGroupGaps(PastJob& job, const GroupGaps& gaps) {
     const series::SeriesKey key = timeline::Timeline::writtenKey(gaps.group);
-    const Pieces watched = watchedPieces(job, {key}, kRhythmShowsMs).value(key);
+    const series::SeriesKey readKey{series::Quantity::ReadPerSecond, series::Scope::Group, gaps.group};
+    const series::PiecesByKey lines = watchedPieces(job, {key, readKey}, kRhythmShowsMs);
+    const Pieces watched = lines.value(key);
     QList<past::Period> periods = gapsIn(watched, job.period, job.watchedSinceMs);
     const qint64 leadUpMs = series::roundedDown(job.watchedSinceMs - kLeadUpMs, job.period.stepMs);
     if (!periods.isEmpty() && periods.first().toMs == job.watchedSinceMs)
@@ -165,7 +176,8 @@ Result<void> readGroupGaps(PastJob& job, const GroupGaps& gaps) {
             .period = period,
             .onsetWithinMs = period.toMs == job.watchedSinceMs ? gaps.onsetWithinMs : kRhythmShowsMs,
             .takePart = [&gaps](const GroupPast& part) { gaps.take(part, false); },
-            .watched = job.watched};
+            .watched = job.watched,
+            .watchedUntilMs = watchedUntilMs(lines.value(readKey), period)};
         GroupPast past = TRY(job.reconstructor->readGroup(question, job.budget));
         past.series[key] = withoutMisdated(past.series.value(key), watched);
         job.mayKnowMoreLater = job.mayKnowMoreLater || past.mayKnowMoreLater;

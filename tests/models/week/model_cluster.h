@@ -82,7 +82,7 @@ struct Topic {
     [[nodiscard]] qint64 undatedIn(const Span& span) const {
         qint64 count = 0;
         for (const auto& [first, end] : resent)
-            count += overlaps({span}, {arrivalMs(0, first - 1), arrivalMs(0, end)}) ? end - first : 0;
+            count += overlaps({span}, {arrivalMs(0, first - 1) - 1, arrivalMs(0, end)}) ? end - first : 0;
         return count;
     }
 };
