@@ -1,5 +1,6 @@
 #include "models/maintenance/stop_forecast.h"
 
+#include "models/base/names.h"
 #include "models/changes/cluster_reads.h"
 #include "models/maintenance/text.h"
 
@@ -93,7 +94,7 @@ std::pair<int, QString> summaryOf(const QList<FailingPartition>& partitions, boo
     }
     topics.removeDuplicates();
     // Users know the names of their own topics better than those of Kafka's.
-    std::ranges::stable_partition(topics, [](const QString& name) { return !name.startsWith(u"__"); });
+    std::ranges::stable_partition(topics, [](const QString& name) { return !isInternalTopic(name); });
     return {count, changes::someOf(topics)};
 }
 
