@@ -7,6 +7,7 @@
 #include "ui/widgets/accessible.h"
 #include "ui/widgets/card.h"
 #include "ui/widgets/plain_table_view.h"
+#include "ui/widgets/table_delegate.h"
 
 #include <QHeaderView>
 #include <QScrollArea>
@@ -32,6 +33,7 @@ public:
         : PlainTableView(name, table, {}, table.columns.first().id, parent)
         , m_rows(static_cast<int>(std::min<qsizetype>(table.rows.size(), kRowsMax))) {
         setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+        sortByColumn(-1, Qt::AscendingOrder); // A check puts the worst rows first.
     }
     [[nodiscard]] QSize sizeHint() const override {
         const int rowsHeight = m_rows * verticalHeader()->defaultSectionSize();
@@ -86,9 +88,13 @@ FindingPanel::FindingPanel(const Finding& finding, Place place, QAction* fix, QA
 }
 
 void FindingPanel::addLabel(QWidget* label, int gapAbove) {
+    addPart(label, gapAbove, kListMargin);
+}
+
+void FindingPanel::addPart(QWidget* part, int gapAbove, int margin) {
     auto* line = new QHBoxLayout;
-    line->setContentsMargins(kListMargin, gapAbove, kListMargin, 0);
-    line->addWidget(label);
+    line->setContentsMargins(margin, gapAbove, margin, 0);
+    line->addWidget(part);
     m_column->addLayout(line);
 }
 
@@ -138,8 +144,7 @@ void FindingPanel::addTable(const QString& name, models::PlainTable table) {
         table.rows[i].key = QString::number(i);
         table.rows[i].cells.resize(table.columns.size());
     }
-    m_column->addSpacing(theme::kGap);
-    m_column->addWidget(new EvidenceTable(name, table, m_content));
+    addPart(new EvidenceTable(name, table, m_content), theme::kGap, kListMargin - widgets::TableDelegate::kCellPad);
 }
 
 } // namespace ui::review

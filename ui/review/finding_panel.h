@@ -25,6 +25,7 @@ private:
     void addFix(const models::review::Finding& finding);
     void addTable(const QString& name, models::PlainTable table);
     void addLabel(QWidget* label, int gapAbove);
+    void addPart(QWidget* part, int gapAbove, int margin);
 
     const Place m_place;
     QWidget* m_content = nullptr;
