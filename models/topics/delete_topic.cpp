@@ -11,11 +11,37 @@
 #include "models/topics/topic_plans.h"
 #include "models/wire/admin_client.h"
 #include <QDateTime>
+#include <atomic>
+#include <mutex>
 
 using namespace Qt::StringLiterals;
 
 namespace models::topics {
 namespace {
+
+/// Counts the messages of the topics that one plan deletes. The threads that plan a large batch share it.
+class DeletedContents {
+public:
+    TopicContents of(operations::Context& context, const client::TopicState& topic) {
+        if (++m_asked <= kOneByOneMax)
+            return contentsOf(context, topic);
+        std::call_once(m_read, [&] {
+            const auto metadata = changes::metadataOf(context).value_or(client::ClusterMetadata());
+            TopicList all;
+            for (const auto& each : metadata.topics)
+                all.append(&each);
+            m_all = contentsOf(context, all);
+        });
+        return m_all.value(topic.name);
+    }
+
+private:
+    /// Beyond so many topics, it is faster to ask about all of the cluster's at once.
+    static constexpr int kOneByOneMax = 24;
+    std::atomic<int> m_asked = 0;
+    std::once_flag m_read;
+    QHash<QString, TopicContents> m_all;
+};
 
 void describeDeletedMessages(const QString& topic, const TopicContents& contents, operations::Plan& plan) {
     const Figure messages = contents.messages();
@@ -111,7 +137,9 @@ Result<operations::Plan> DeleteTopic::plan(operations::Context& context) const {
     plan.target = plan.subject = topic;
     plan.lines.append({topic, changes::sized(state), {}});
     plan.assumptions.append(changes::assumeSameTopic(state));
-    const auto contents = contentsOf(context, state);
+    const auto contents =
+        context.once(u"topics/deleted-contents"_s, [] { return std::make_shared<DeletedContents>(); })
+            ->of(context, state);
     describeDeletedMessages(topic, contents, plan);
     warnOfReaders(context, topic, plan);
     if (const auto readers = static_cast<int>(plan.affected.size()); readers > 0)
