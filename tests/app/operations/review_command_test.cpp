@@ -7,6 +7,7 @@
 
 #include <QDateTime>
 #include <QJsonArray>
+#include <QTemporaryDir>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
@@ -92,17 +93,19 @@ private slots:
         QCOMPARE(samsa(u"review"_s, cluster).code, 3);
     }
 
+    /// It needs another profile, because this one knows the address as that of its local cluster.
     void anAddressSharesTheAcceptancesOfItsConnection() {
-        const QString address = u"-b %1"_s.arg(m_config.bootstrapServers);
-        QCOMPARE(
-            tests::samsa(
-                u"connection add prod --production --yes --servers %1"_s.arg(m_config.bootstrapServers).split(u' '))
-                .code,
-            0);
-        QCOMPARE(samsa(u"review"_s, address).code, 3);
-        QCOMPARE(samsa(u"finding accept retention-overtakes-group --reason known"_s, address).code, 0);
-        QCOMPARE(samsa(u"review"_s, u"-c prod"_s).code, 0);
-        QCOMPARE(tests::samsa(u"connection remove prod --confirm prod --yes"_s.split(u' ')).code, 0);
+        const QTemporaryDir otherHome;
+        auto environment = QProcessEnvironment::systemEnvironment();
+        environment.insert(u"SAMSA_HOME"_s, otherHome.path());
+        const auto codeOf = [&environment](const QString& line) {
+            return tests::run(QStringLiteral(SAMSA_TEST_PROGRAM), line.split(u' '), {}, environment).code;
+        };
+        const QString& servers = m_config.bootstrapServers;
+        QCOMPARE(codeOf(u"connection add prod --production --yes --servers "_s + servers), 0);
+        QCOMPARE(codeOf(u"review -b "_s + servers), 3);
+        QCOMPARE(codeOf(u"finding accept retention-overtakes-group --reason known --yes -b "_s + servers), 0);
+        QCOMPARE(codeOf(u"review -c prod"_s), 0);
     }
 
     void eachPrintedCommandFixesItsFindingAndCanBeUndone() {
