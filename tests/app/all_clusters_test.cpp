@@ -122,6 +122,7 @@ private slots:
             REQUIRE(production->problems()->open().first().isMuted(nowMs));
             REQUIRE(!staging->problems()->open().first().isMuted(nowMs));
             UNTIL(tests::CountingUser::has(rig.text(), u"^a-staging needs you\\."_s));
+            QCOMPARE(rig.text().count(u"billing"_s), 1); // Only the list has the sentence of a single problem.
             pressEnterOn(rig.find<QPushButton>(u"Unmute"_s));
             REQUIRE(!production->problems()->open().first().isMuted(nowMs));
 
@@ -151,11 +152,12 @@ private slots:
             UNTIL(says(rig, u"dev"_s, u"Nothing needs attention.*Fullest disk: \\d+"_s));
             REQUIRE(says(rig, u"remote"_s, u"It is not connected\\.$"_s));
             pressEnterOn(button(rig, u"Connect"_s, u"remote"_s));
-            UNTIL(says(rig, u"remote"_s, u"Nothing needs attention"_s));
+            UNTIL(says(rig, u"remote"_s, u"Nothing needs attention.*Review: None"_s));
             keepPicture(rig, u"fine"_s);
 
             samsa(u"cluster down dev"_s);
-            UNTIL(says(rig, u"remote"_s, u"It has not answered since [^.]*\\.$"_s));
+            UNTIL(says(rig, u"remote"_s, u"It has not answered since [^.]*\\. Review: None\\.$"_s));
+            REQUIRE(row(rig, u"remote"_s)->facts().review.doubt.startsWith(u"The last review was on"));
             button(rig, u"Try again"_s, u"remote"_s);
             UNTIL(says(rig, u"dev"_s, u"It is stopped\\.$"_s));
             keepPicture(rig, u"unreachable"_s);

@@ -218,7 +218,7 @@ RowFigure reviewOf(const ClusterSession& session, bool answers) {
     return figure;
 }
 
-/// `isAlone` says that the list below the headline has only this problem, whose sentence is then not repeated.
+/// `isAlone` says that the page has only this trouble, whose sentence stands below and is then not repeated.
 QString troubleHeadline(const ClusterFacts& first, bool hasOthers, bool isAlone) {
     QString headline = hasOthers ? FactsText::tr("%1 needs you first.") : FactsText::tr("%1 needs you.");
     if (isOnlyRecovering(first))
@@ -294,8 +294,8 @@ QString headlineOf(const QList<ClusterFacts>& clusters) {
     if (count(Standing::Troubled) > 0) {
         const ClusterFacts& first = clusters.first();
         const auto troubled = count(Standing::Troubled) - std::ranges::count_if(clusters, isOnlyRecovering);
-        return troubleHeadline(first, troubled > 1,
-                               count(Standing::Troubled) == 1 && first.attention.problems.size() <= 1);
+        const bool hasOneTrouble = !first.answers || first.attention.problems.size() <= 1;
+        return troubleHeadline(first, troubled > 1, count(Standing::Troubled) == 1 && hasOneTrouble);
     }
     if (count(Standing::NotConnected) + count(Standing::Stopped) == clusters.size())
         return FactsText::tr("No cluster is connected.");

@@ -34,16 +34,21 @@ void FindingList::clear() {
     }
 }
 
+void FindingList::addPart(QWidget* part) {
+    m_column->addWidget(part);
+    part->show(); // The layout would show it only later, and until then a row could not take the focus.
+}
+
 void FindingList::addTitle(const QString& title) {
     if (m_column->count() > 0) {
         m_column->addSpacing(theme::kGap);
-        m_column->addWidget(widgets::hairline(this));
+        addPart(widgets::hairline(this));
     }
     auto* line = new QWidget(this);
     auto* layout = new QHBoxLayout(line);
     layout->setContentsMargins(kListMargin, m_column->count() > 0 ? 12 : 8, kListMargin, 5);
     layout->addWidget(new widgets::PlainLabel(title, line, theme::Face::Strong));
-    m_column->addWidget(line);
+    addPart(line);
 }
 
 void FindingList::showTexts(const QString& title, const QList<std::pair<QString, QString>>& texts) {
@@ -62,7 +67,7 @@ void FindingList::showTexts(const QString& title, const QList<std::pair<QString,
                         Qt::AlignTop);
         grid->addWidget(text, i, 1);
     }
-    m_column->addWidget(table);
+    addPart(table);
 }
 
 void FindingList::showFindings(const QList<AreaFindings>& areas, const shell::ClusterNames& names) {
@@ -94,8 +99,7 @@ void FindingList::addRow(const Finding& finding) {
     });
     auto* row = new FindingRow(finding, m_names, choose, this);
     connect(row, &FindingRow::navigated, this, [this, row](int key) { navigate(row, key); });
-    m_column->addWidget(row);
-    row->show(); // A layout would show it only later, and until then it could not take the focus.
+    addPart(row);
     m_rows.append(row);
 }
 
@@ -117,7 +121,7 @@ void FindingList::addMoreButton(const AreaFindings& area) {
     auto* layout = new QHBoxLayout(line);
     layout->setContentsMargins(theme::kGap / 2, 0, theme::kGap / 2, 0);
     layout->addWidget(button, 0, Qt::AlignLeading);
-    m_column->addWidget(line);
+    addPart(line);
 }
 
 FindingRow* FindingList::rowOf(const QString& id) const {

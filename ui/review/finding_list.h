@@ -36,6 +36,7 @@ signals:
 
 private:
     void clear();
+    void addPart(QWidget* part);
     void addTitle(const QString& title);
     void addRow(const models::review::Finding& finding);
     void addMoreButton(const models::review::AreaFindings& area);

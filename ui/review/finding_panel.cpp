@@ -102,7 +102,9 @@ void FindingPanel::addPart(QWidget* part, int gapAbove, int margin) {
 void FindingPanel::addHead(const Finding& finding) {
     if (m_place == Place::Beneath)
         return;
-    const QString title = finding.subjects.size() == 1 ? finding.subjects.first() : titleOf(finding.area);
+    QString title = finding.subjects.size() == 1 ? finding.subjects.first() : titleOf(finding.area);
+    if (finding.sentence.startsWith(title, Qt::CaseInsensitive)) // The subject "broker 3" begins with a capital there.
+        title = finding.sentence.left(title.size());
     auto* name = (new widgets::PlainLabel(title, m_content, Face::Strong))->shrinkable();
     name->setElide(Qt::ElideMiddle);
     auto* line = new QHBoxLayout;
