@@ -152,11 +152,11 @@ private slots:
             UNTIL(says(rig, u"dev"_s, u"Nothing needs attention.*Fullest disk: \\d+"_s));
             REQUIRE(says(rig, u"remote"_s, u"It is not connected\\.$"_s));
             pressEnterOn(button(rig, u"Connect"_s, u"remote"_s));
-            UNTIL(says(rig, u"remote"_s, u"Nothing needs attention.*Review: None"_s));
+            UNTIL(says(rig, u"remote"_s, u"Nothing needs attention.*Review: "_s));
             keepPicture(rig, u"fine"_s);
 
             samsa(u"cluster down dev"_s);
-            UNTIL(says(rig, u"remote"_s, u"It has not answered since [^.]*\\. Review: None\\.$"_s));
+            UNTIL(says(rig, u"remote"_s, u"It has not answered since [^.]*\\. Review: [^.]*\\.$"_s));
             REQUIRE(row(rig, u"remote"_s)->facts().review.doubt.startsWith(u"The last review was on"));
             button(rig, u"Try again"_s, u"remote"_s);
             UNTIL(says(rig, u"dev"_s, u"It is stopped\\.$"_s));

@@ -126,8 +126,12 @@ void FindingPanel::addEvidence(const Finding& finding) {
     if (finding.isAccepted())
         addLabel(wrappedLabel(acceptanceText(finding), m_content, Face::Text), 12);
     if (const auto chart = finding.evidence.forecast ? chartOf(*finding.evidence.forecast) : models::report::Chart();
-        !chart.lines.isEmpty())
-        addLabel(new charts::ForecastChart(chart, m_content), theme::kGap);
+        !chart.lines.isEmpty()) {
+        auto* forecast = new charts::ForecastChart(chart, m_content);
+        if (m_place == Place::Beneath) // The buttons must fit into a small window, too.
+            forecast->setMaximumHeight(theme::scaled(this, 160));
+        addLabel(forecast, theme::kGap);
+    }
     addTable(tr("Evidence"), evidenceTableOf(finding));
 }
 
