@@ -79,7 +79,8 @@ class PredictionsTest : public QObject {
     /// What the plan says about the group, or an empty text.
     QString fateOfGroup(const operations::Change& change) {
         QStringList all;
-        for (const auto& each : m_rig->plan(change).value().affected)
+        const auto plan = m_rig->plan(change).value();
+        for (const auto& each : plan.affected)
             if (each.kind == operations::Affected::Kind::Group)
                 all.append(each.name + u": "_s + each.effect);
         return all.join(u'\n');
@@ -216,6 +217,7 @@ private slots:
         for (const QJsonValue row : answer[u"decisions"].toArray())
             if (row[u"verdict"].toString() == u"allowed")
                 principals.append(row[u"principal"].toString());
+        principals.removeDuplicates(); // A principal has a row for each deciding ACL.
         QCOMPARE(principals.join(u' '), u"User:* User:all User:eu User:later"_s);
         const auto mayReadAll = [this](const char* user) {
             return m_rig->query("acl check", {{"principal", user}, {"topic", "pay.*"}, {"operation", "Read"}})

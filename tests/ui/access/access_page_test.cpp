@@ -305,7 +305,9 @@ private slots:
         QVERIFY(!press(*form, u"Give access"_s));
         fieldNamed<QLineEdit>(*form, u"User"_s)->setText(u"alice"_s);
         fieldNamed<QLineEdit>(*form, u"Topic"_s)->setText(u"orders*"_s);
-        QTRY_VERIFY(showsText(*form, u"No topic can be named “orders*”"_s));
+        QTRY_VERIFY(showsText(*form, u"would cover many names"_s));
+        fieldNamed<QLineEdit>(*form, u"Topic"_s)->setText(u"ordrs"_s);
+        QTRY_VERIFY(showsText(*form, u"There is no topic ordrs"_s));
         QVERIFY(press(*form, u"Show the plan"_s));
         QTRY_VERIFY(dialogOver(rig.window) != form);
         QVERIFY(rig.cluster->acls()->isEmpty());
@@ -313,7 +315,7 @@ private slots:
         QCOMPARE(dialogOver(rig.window), form.data());
         QVERIFY(press(*form, u"Write single ACLs…"_s));
         QCOMPARE(fieldNamed<QLineEdit>(*dialogOver(rig.window), u"Principal"_s)->text(), u"User:alice"_s);
-        QVERIFY(showsText(*dialogOver(rig.window), u"No topic can be named “orders*”"_s));
+        QVERIFY(showsText(*dialogOver(rig.window), u"Allow User:alice Read on Topic ordrs"_s));
     }
 
     void checkAccessSaysThatAConsumerNeedsItsGroup() {
