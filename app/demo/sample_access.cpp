@@ -20,7 +20,7 @@ using models::client::AclOperation;
 using models::client::AclResource;
 using models::wire::RequestRouter;
 
-constexpr const char* kSampleUsers[] = {"billing", "warehouse", "reporting"};
+constexpr const char* kSampleUsers[] = {"billing", "warehouse", "dashboards"};
 
 struct SampleAcl {
     const char* user;
@@ -36,7 +36,7 @@ constexpr SampleAcl kSampleAcls[] = {
     {"warehouse", AclOperation::Read, AclResource::Topic, kOrders},
     {"warehouse", AclOperation::Read, AclResource::Topic, kShipments},
     {"warehouse", AclOperation::Read, AclResource::Group, "warehouse"},
-    {"reporting", AclOperation::All, AclResource::Topic, "*"},          // This right is too wide.
+    {"dashboards", AclOperation::All, AclResource::Topic, "*"},         // This right is too wide.
     {"old-importer", AclOperation::Write, AclResource::Topic, kOrders}, // This user does not exist.
 };
 

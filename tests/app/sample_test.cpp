@@ -96,14 +96,14 @@ void checkThePast() {
 
 void checkWhatTheReviewFinds() {
     const QString users = samsa(u"user list -c demo"_s);
-    QVERIFY(users.contains(u"billing") && users.contains(u"warehouse") && users.contains(u"reporting"));
-    QVERIFY(samsa(u"search -t stock -c demo --where value.available=79"_s).contains(u"Oak chair"));
+    QVERIFY(users.contains(u"billing") && users.contains(u"warehouse") && users.contains(u"dashboards"));
+    QVERIFY(samsa(u"search -t stock -c demo --where value.available=79"_s).contains(u"CHR-4410"));
 
     const auto output = runLine(QStringLiteral(SAMSA_TEST_PROGRAM), u"review -c demo --json"_s);
     QStringList subjects;
     for (const auto& finding : QJsonDocument::fromJson(output.out.c_str()).object().value(u"findings").toArray())
         subjects += finding[u"subjects"].toVariant().toStringList();
-    for (const auto& planted : {u"stock"_s, u"User:reporting"_s, u"User:old-importer"_s})
+    for (const auto& planted : {u"stock"_s, u"User:dashboards"_s, u"User:old-importer"_s})
         QVERIFY2(subjects.contains(planted), output.out.c_str());
     QVERIFY2(!subjects.contains(u"User:billing"_s), output.out.c_str());
     for (const int broker : {1, 2, 3}) // The first steps promise that any broker can be killed.
