@@ -297,9 +297,12 @@ private:
         if (series.pieces.isEmpty() || m_past.replayed.last().second < period.toMs)
             noteHoleBefore(period.toMs);
         if (period.fromMs % period.stepMs == 0) {
-            // What was read after the watching ended must not be mixed with what was read before in the same step.
-            const qint64 cutMs = std::clamp(m_evidence.watchedUntilMs, period.fromMs, period.toMs);
-            series.pieces = inSteps(series.pieces, period.fromMs, cutMs) + inSteps(series.pieces, cutMs, period.toMs);
+            // What was read in a break must not be mixed with what was watched in the same step.
+            const series::Pieces whole = std::exchange(series.pieces, {});
+            qint64 fromMs = period.fromMs;
+            for (const qint64 edgeMs : m_evidence.watchedEdgesMs)
+                series.pieces += inSteps(whole, std::exchange(fromMs, edgeMs), edgeMs);
+            series.pieces += inSteps(whole, fromMs, period.toMs);
         }
         return series;
     }

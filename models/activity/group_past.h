@@ -30,7 +30,7 @@ struct GroupEvidence {
     const past::TopicLogs& topics; ///< Those that the group reads.
     past::Period period = {};
     const timeline::Timeline* watched = nullptr; ///< What a session has seen, or null.
-    qint64 watchedUntilMs = 0; ///< Where the watched line of reading ends, if the period begins on it.
+    QList<qint64> watchedEdgesMs = {}; ///< Where the watched line of reading stops and resumes within the period.
 };
 
 /// What the cluster must be asked beyond the ends at the boundaries of the period, to tell since when messages waited.

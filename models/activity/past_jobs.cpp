@@ -42,13 +42,19 @@ Pieces piecesInTimeline(Pieces watched, const timeline::Timeline& timeline) {
     return watched;
 }
 
-/// Where the watched line ends on which the period begins.
-qint64 watchedUntilMs(const Pieces& pieces, const past::Period& period) {
-    qint64 untilMs = period.fromMs;
-    for (const Piece& piece : series::overlapping(pieces, period.fromMs, period.toMs))
-        if (piece.source == series::Source::Watched && piece.startMs <= untilMs)
-            untilMs = piece.endMs;
-    return untilMs;
+/// Where a watched line stops and resumes within the period, oldest first.
+QList<qint64> watchedEdgesMs(const Pieces& pieces, const past::Period& period) {
+    QList<qint64> edgesMs;
+    for (const Piece& piece : series::overlapping(pieces, period.fromMs, period.toMs)) {
+        if (piece.source != series::Source::Watched)
+            continue;
+        if (!edgesMs.isEmpty() && edgesMs.last() == piece.startMs)
+            edgesMs.last() = piece.endMs;
+        else
+            edgesMs << piece.startMs << piece.endMs;
+    }
+    edgesMs.removeIf([&period](qint64 timeMs) { return timeMs <= period.fromMs || timeMs >= period.toMs; });
+    return edgesMs;
 }
 
 GroupPast withoutWatchedProblems(GroupPast past, const Pieces& watched, qint64 watchedSinceMs) {
@@ -177,7 +183,7 @@ Result<void> readGroupGaps(PastJob& job, const GroupGaps& gaps) {
             .onsetWithinMs = period.toMs == job.watchedSinceMs ? gaps.onsetWithinMs : kRhythmShowsMs,
             .takePart = [&gaps](const GroupPast& part) { gaps.take(part, false); },
             .watched = job.watched,
-            .watchedUntilMs = watchedUntilMs(lines.value(readKey), period)};
+            .watchedEdgesMs = watchedEdgesMs(lines.value(readKey), period)};
         GroupPast past = TRY(job.reconstructor->readGroup(question, job.budget));
         past.series[key] = withoutMisdated(past.series.value(key), watched);
         job.mayKnowMoreLater = job.mayKnowMoreLater || past.mayKnowMoreLater;

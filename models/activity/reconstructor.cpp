@@ -70,7 +70,7 @@ struct GroupUnderway {
     past::GroupLog log;
     QList<client::TopicPartition> partitions = {};
     QStringList topics = {};
-    qint64 watchedUntilMs = 0; ///< As in GroupEvidence.
+    QList<qint64> watchedEdgesMs = {}; ///< As in GroupEvidence.
 
     /// Adds the partitions in which the log has a commit during the period, and their topics.
     void addPartitions(qint64 fromMs, qint64 toMs) {
@@ -198,7 +198,7 @@ struct Reconstructor::Private {
                         [&] { return groups->read(reading.log, period.fromMs - kLeadInMs, period.toMs, budget); }));
         reading.addPartitions(period.fromMs, period.toMs);
         TRY(readEnds({reading}, period, watched, budget));
-        return replayGroup({reading.log, logsOf(reading.topics), period, watched, reading.watchedUntilMs},
+        return replayGroup({reading.log, logsOf(reading.topics), period, watched, reading.watchedEdgesMs},
                            reading.partitions);
     }
 
@@ -276,7 +276,7 @@ struct Reconstructor::Private {
     Result<GroupPast> readParts(GroupUnderway& reading, const GroupQuestion& question, past::Budget& budget) {
         const past::Period& period = question.period;
         const timeline::Timeline* watched = question.watched.get();
-        reading.watchedUntilMs = question.watchedUntilMs;
+        reading.watchedEdgesMs = question.watchedEdgesMs;
         for (const qint64 partMs : kPartsMs) {
             const qint64 steps = (period.toMs - partMs - period.fromMs) / period.stepMs;
             if (!question.takePart || 2 * partMs > period.toMs - period.fromMs)

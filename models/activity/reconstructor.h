@@ -37,7 +37,7 @@ public:
         /// It gets the newest part first, and then longer ones, but not the result.
         std::function<void(const GroupPast&)> takePart = {};
         std::shared_ptr<const timeline::Timeline> watched = {}; ///< It may be null.
-        qint64 watchedUntilMs = 0;                              ///< As in GroupEvidence.
+        QList<qint64> watchedEdgesMs = {};                      ///< As in GroupEvidence.
     };
     Result<GroupPast> readGroup(const GroupQuestion& question, past::Budget& budget);
 
