@@ -9,8 +9,6 @@
     <translation><numerusform> Das Verweigern hat Vorrang vor %n ACL, die es erlauben würde.</numerusform><numerusform> Das Verweigern hat Vorrang vor %n ACLs, die es erlauben würden.</numerusform></translation></message>
   <message><source> From %1 it is allowed.</source>
     <translation> Von %1 aus ist es erlaubt.</translation></message>
-  <message><source> No ACL exists for it, so everyone is allowed if the brokers run with allow.everyone.if.no.acl.found=true.</source>
-    <translation> Dafür gibt es keine ACL. Daher ist es allen erlaubt, wenn die Broker mit allow.everyone.if.no.acl.found=true laufen.</translation></message>
   <message><source> Not from %1.</source>
     <translation> Nicht von %1.</translation></message>
   <message numerus="yes"><source> and %n more</source>
@@ -23,8 +21,6 @@
     <translation>%1: %2 %3 für %4</translation></message>
   <message><source>%1 %2… (prefix)</source><comment>a resource type, a name's beginning</comment>
     <translation>%1 %2… (Präfix)</translation></message>
-  <message><source>%1 (from some hosts)</source>
-    <translation>%1 (von manchen Hosts)</translation></message>
   <message><source>%1 ACLs</source>
     <translation>%1 ACLs</translation></message>
   <message numerus="yes"><source>%1 and %n more</source>
@@ -49,14 +45,22 @@
     <translation>%1 hat nur eigene ACLs. Lesen umfasst dort auch jede Consumer-Gruppe und Schreiben jede Transaktions-ID.</translation></message>
   <message><source>%1 is a super user, so the new login may do everything.</source>
     <translation>%1 ist ein Superuser, daher darf die neue Anmeldung alles.</translation></message>
+  <message><source>%1 is a super user.</source>
+    <translation>%1 ist ein Superuser.</translation></message>
+  <message><source>%1 is allowed, because the brokers allow everyone where no ACL exists.</source>
+    <translation>%1 ist berechtigt, weil die Broker allen Zugriff geben, wo keine ACL existiert.</translation></message>
   <message><source>%1 is not listed yet</source>
     <translation>%1 wird noch nicht aufgeführt</translation></message>
+  <message><source>%1 is “%2”, but must be one of %3</source>
+    <translation>%1 ist „%2“, muss aber einer dieser Werte sein: %3</translation></message>
   <message><source>%1 iterations</source>
     <translation>%1 Iterationen</translation></message>
   <message><source>%1 loses %2 %3.</source><comment>principal, operations, on what</comment>
     <translation>%1 verliert %2 %3.</translation></message>
   <message><source>%1 manages these users and chooses their mechanisms.</source>
     <translation>%1 verwaltet diese Benutzer und wählt ihre Mechanismen.</translation></message>
+  <message><source>%1 matches no client</source>
+    <translation>%1 passt auf keinen Client</translation></message>
   <message><source>%1 on %2</source><comment>operation, resource</comment>
     <translation>%1 auf %2</translation></message>
   <message><source>%1 on %2</source><comment>principal, resource</comment>
@@ -113,6 +117,8 @@
     <translation><numerusform>%n Principal</numerusform><numerusform>%n Principals</numerusform></translation></message>
   <message numerus="yes"><source>%n resource(s)</source>
     <translation><numerusform>%n Ressource</numerusform><numerusform>%n Ressourcen</numerusform></translation></message>
+  <message><source>--%1 belongs to the preset streams</source>
+    <translation>--%1 gehört zur Voreinstellung streams</translation></message>
   <message><source>--grant does not take --%1</source>
     <translation>--grant akzeptiert --%1 nicht</translation></message>
   <message><source>--grant needs a user and --topic</source>
@@ -123,16 +129,14 @@
     <translation>1 ACL</translation></message>
   <message><source>A consumer also needs Read on its group. The ACLs allow that for %1.</source>
     <translation>Ein Consumer braucht auch Read auf seiner Gruppe. Die ACLs erlauben das für %1.</translation></message>
-  <message><source>A star is a wildcard only on its own. To match the beginning of names, use a prefix without it.</source>
-    <translation>Ein Stern ist nur allein ein Platzhalter. Für Namensanfänge verwenden Sie ein Präfix ohne Stern.</translation></message>
   <message><source>A super user needs no ACL.</source>
     <translation>Ein Superuser braucht keine ACL.</translation></message>
+  <message><source>A table with the columns %1.</source>
+    <translation>Eine Tabelle mit den Spalten %1.</translation></message>
   <message><source>ACLs</source>
     <translation>ACLs</translation></message>
   <message><source>ACLs decide what the user may do.</source>
     <translation>ACLs bestimmen, was der Benutzer darf.</translation></message>
-  <message><source>Access</source>
-    <translation>Zugriff</translation></message>
   <message><source>Add ACL</source>
     <translation>ACL hinzufügen</translation></message>
   <message><source>Add ACL for %1</source>
@@ -141,6 +145,8 @@
     <translation>ACLs hinzufügen</translation></message>
   <message><source>Add ACLs for %1</source>
     <translation>ACLs für %1 hinzufügen</translation></message>
+  <message><source>Add ACLs from a CSV file</source>
+    <translation>ACLs aus einer CSV-Datei hinzufügen</translation></message>
   <message><source>Add a SCRAM user, or change its password</source>
     <translation>SCRAM-Benutzer hinzufügen oder sein Passwort ändern</translation></message>
   <message><source>Add a user with a generated password, or replace its password</source>
@@ -155,8 +161,8 @@
     <translation>Benutzer %1 hinzugefügt</translation></message>
   <message><source>Aiven and OVHcloud generate the password themselves; elsewhere Samsa does. It is printed once, and is neither stored nor written to the history.</source>
     <translation>Aiven und OVHcloud erzeugen das Passwort selbst, sonst erzeugt es Samsa. Es wird einmal ausgegeben und weder gespeichert noch in den Verlauf geschrieben.</translation></message>
-  <message><source>All other clients</source>
-    <translation>Alle anderen Clients</translation></message>
+  <message><source>All names are prefixes. Without this, orders-* is a prefix, and * stands for all.</source>
+    <translation>Alle Namen sind Präfixe. Ohne diese Option ist orders-* ein Präfix, und * steht für alle.</translation></message>
   <message><source>Allow</source>
     <translation>Erlauben</translation></message>
   <message><source>Can be undone.</source>
@@ -189,8 +195,6 @@
     <translation>Offsets committen</translation></message>
   <message><source>Create login and give access</source>
     <translation>Anmeldung erstellen und Zugriff geben</translation></message>
-  <message><source>Deciding ACL</source>
-    <translation>Entscheidende ACL</translation></message>
   <message numerus="yes"><source>Delete %n user(s)</source>
     <translation><numerusform>%n Benutzer löschen</numerusform><numerusform>%n Benutzer löschen</numerusform></translation></message>
   <message><source>Delete ACL</source>
@@ -217,16 +221,16 @@
     <translation>Benutzer %1 gelöscht</translation></message>
   <message><source>Deny</source>
     <translation>Verweigern</translation></message>
-  <message><source>Each topic needs an ACL of its own.</source>
-    <translation>Jedes Topic braucht eine eigene ACL.</translation></message>
+  <message><source>Each row is one ACL. samsa acl import reads such a file.</source>
+    <translation>Jede Zeile ist eine ACL. samsa acl import liest eine solche Datei.</translation></message>
   <message><source>Edit ACL</source>
     <translation>ACL bearbeiten</translation></message>
   <message><source>Edit ACL of %1</source>
     <translation>ACL von %1 bearbeiten</translation></message>
   <message><source>Edited the ACLs of %1</source>
     <translation>ACLs von %1 bearbeitet</translation></message>
-  <message><source>Except from</source>
-    <translation>Außer von</translation></message>
+  <message><source>File</source>
+    <translation>Datei</translation></message>
   <message><source>Find the topic's partitions</source>
     <translation>Partitionen des Topics finden</translation></message>
   <message><source>Gains access.</source>
@@ -245,12 +249,30 @@
     <translation>Host</translation></message>
   <message><source>How often the password is hashed.</source>
     <translation>Wie oft das Passwort gehasht wird.</translation></message>
+  <message><source>It adds the ACLs that the cluster lacks, and deletes none.</source>
+    <translation>Fügt die ACLs hinzu, die dem Cluster fehlen, und löscht keine.</translation></message>
+  <message><source>It is running and will stop, unless it logs in as a super user or as %1.</source>
+    <translation>Sie läuft und wird stoppen, sofern sie sich nicht als Superuser oder als %1 anmeldet.</translation></message>
+  <message><source>It is running and will stop, unless it logs in as a super user.</source>
+    <translation>Sie läuft und wird stoppen, sofern sie sich nicht als Superuser anmeldet.</translation></message>
+  <message><source>It is running, and will stop if it logs in as %1.</source>
+    <translation>Sie läuft und wird stoppen, falls sie sich als %1 anmeldet.</translation></message>
+  <message><source>It is running. If it logs in as %1, it will stop when it next connects.</source>
+    <translation>Sie läuft. Falls sie sich als %1 anmeldet, stoppt sie beim nächsten Verbindungsaufbau.</translation></message>
   <message><source>Iterations</source>
     <translation>Iterationen</translation></message>
   <message><source>Join the group</source>
     <translation>Der Gruppe beitreten</translation></message>
   <message><source>Kafka accepts between %1 and %2 iterations</source>
     <translation>Kafka akzeptiert %1 bis %2 Iterationen</translation></message>
+  <message><source>Kafka knows %1 as %2</source>
+    <translation>Kafka kennt %1 als %2</translation></message>
+  <message><source>Kafka knows %1 as %2, so the ACL gets that name.</source>
+    <translation>Kafka kennt %1 als %2, daher erhält die ACL diesen Namen.</translation></message>
+  <message><source>Kafka writes the address %1 as %2</source>
+    <translation>Kafka schreibt die Adresse %1 als %2</translation></message>
+  <message><source>Kafka writes the address %1 as %2, so the ACL gets that host.</source>
+    <translation>Kafka schreibt die Adresse %1 als %2, daher erhält die ACL diesen Host.</translation></message>
   <message><source>List ACLs</source>
     <translation>ACLs auflisten</translation></message>
   <message><source>List SCRAM users</source>
@@ -273,8 +295,6 @@
     <translation>Wer sich neu als %1 mit %2 anmeldet, braucht das neue Passwort.</translation></message>
   <message><source>No ACL allows %1 %2 on %3%4, so it is denied unless that is a super user.</source><comment>principal, operation, resource, from where</comment>
     <translation>Keine ACL erlaubt %1 die Operation %2 für %3%4. Sie wird daher verweigert, sofern das kein Superuser ist.</translation></message>
-  <message><source>No ACL allows it.</source>
-    <translation>Keine ACL erlaubt es.</translation></message>
   <message><source>No ACL decides.</source>
     <translation>Keine ACL entscheidet.</translation></message>
   <message><source>No ACL exists for it, so everyone is allowed if the brokers run with allow.everyone.if.no.acl.found=true.</source>
@@ -283,10 +303,6 @@
     <translation>Es wurde keine ACL gefunden.</translation></message>
   <message><source>No existing resource matches %1.</source>
     <translation>Keine vorhandene Ressource passt auf %1.</translation></message>
-  <message><source>No topic can be named “%1”, so this ACL will match nothing.</source>
-    <translation>Kein Topic kann „%1“ heißen, daher trifft diese ACL auf nichts zu.</translation></message>
-  <message><source>No topic name can begin with “%1”, so this ACL will match nothing.</source>
-    <translation>Kein Topic-Name kann mit „%1“ beginnen, daher trifft diese ACL auf nichts zu.</translation></message>
   <message><source>Nobody's access changes.</source>
     <translation>Für niemanden ändert sich der Zugriff.</translation></message>
   <message numerus="yes"><source>Not checked for %n principal(s): too many names match.</source>
@@ -309,6 +325,8 @@
     <translation>Berechtigung</translation></message>
   <message><source>Principal</source>
     <translation>Principal</translation></message>
+  <message><source>Print all ACLs as CSV</source>
+    <translation>Alle ACLs als CSV ausgeben</translation></message>
   <message><source>Read messages</source>
     <translation>Nachrichten lesen</translation></message>
   <message><source>Read on a topic is not enough for a consumer in a group: it also needs Read on its group, and the ACLs let %1 join none.</source>
@@ -319,6 +337,8 @@
     <translation>Die ACLs des Principals für alle Ressourcen entfernen, auch die verweigernden.</translation></message>
   <message><source>Resource</source>
     <translation>Ressource</translation></message>
+  <message><source>Samsa could not check all running groups: %1.</source>
+    <translation>Samsa konnte nicht alle laufenden Gruppen prüfen: %1.</translation></message>
   <message><source>Samsa could not list the users: %1</source>
     <translation>Samsa konnte die Benutzer nicht auflisten: %1</translation></message>
   <message><source>Show ACLs</source>
@@ -327,12 +347,16 @@
     <translation>Benutzer anzeigen</translation></message>
   <message><source>So far %1 has this access only from %2. The new ACLs allow every host.</source>
     <translation>Bisher hat %1 diesen Zugriff nur von %2 aus. Die neuen ACLs erlauben jeden Host.</translation></message>
+  <message><source>Some of these names have no ACL, so everyone is allowed there if the brokers run with allow.everyone.if.no.acl.found=true.</source>
+    <translation>Einige dieser Namen haben keine ACL. Dort haben alle Zugriff, falls die Broker mit allow.everyone.if.no.acl.found=true laufen.</translation></message>
   <message><source>Super users have full access too. The brokers do not report who they are: see super.users in their configuration files.</source>
     <translation>Auch Superuser haben vollen Zugriff. Die Broker melden nicht, wer sie sind: Siehe super.users in ihren Konfigurationsdateien.</translation></message>
   <message><source>Super users have full access, whatever the ACLs say: %1.</source>
     <translation>Superuser haben unabhängig von den ACLs vollen Zugriff: %1.</translation></message>
-  <message><source>The ACLs apply only to clients at this IP address.</source>
-    <translation>Die ACLs gelten nur für Clients mit dieser IP-Adresse.</translation></message>
+  <message><source>Text</source>
+    <translation>Text</translation></message>
+  <message><source>The ACLs apply only to clients at this IP address or, from Kafka 4.4 on, in this subnet.</source>
+    <translation>Die ACLs gelten nur für Clients mit dieser IP-Adresse oder, ab Kafka 4.4, in diesem Subnetz.</translation></message>
   <message><source>The ACLs deny instead of allowing.</source>
     <translation>Die ACLs verweigern, statt zu erlauben.</translation></message>
   <message><source>The ACLs that this kind of client needs, instead of --operation.</source>
@@ -359,10 +383,6 @@
     <translation>Die erste Liste enthält auch, was die eigenen ACLs von %1 gewähren.</translation></message>
   <message><source>The generated password is shown once. Samsa does not store it.</source>
     <translation>Das erzeugte Passwort wird einmal angezeigt. Samsa speichert es nicht.</translation></message>
-  <message><source>The name begins or ends with a space.</source>
-    <translation>Der Name beginnt oder endet mit einem Leerzeichen.</translation></message>
-  <message><source>The names are prefixes. Without this, the name * stands for all.</source>
-    <translation>Die Namen sind Präfixe. Andernfalls steht der Name * für alle.</translation></message>
   <message><source>The new login</source>
     <translation>Die neue Anmeldung</translation></message>
   <message><source>The new password.</source>
@@ -371,12 +391,12 @@
     <translation>Die Operation auf jeder der Ressourcen.</translation></message>
   <message><source>The operation to check. By default, each one.</source>
     <translation>Die zu prüfende Operation. Standardmäßig jede.</translation></message>
+  <message numerus="yes"><source>The other names have %n more answer(s).</source>
+    <translation><numerusform>Für die übrigen Namen gibt es %n weitere Antwort.</numerusform><numerusform>Für die übrigen Namen gibt es %n weitere Antworten.</numerusform></translation></message>
   <message><source>The password and the certificate are deleted.</source>
     <translation>Das Passwort und das Zertifikat werden gelöscht.</translation></message>
   <message><source>The password is deleted.</source>
     <translation>Das Passwort wird gelöscht.</translation></message>
-  <message><source>The prefix * matches only names that start with a star. To match all names, use the exact name *.</source>
-    <translation>Das Präfix * passt nur auf Namen, die mit einem Stern beginnen. Verwenden Sie für alle Namen den exakten Namen *.</translation></message>
   <message><source>The principal to check: alice, or User:alice.</source>
     <translation>Der zu prüfende Principal: alice oder User:alice.</translation></message>
   <message><source>The resource is the cluster itself.</source>
@@ -407,20 +427,20 @@
     <translation>Es gibt keine.</translation></message>
   <message><source>There is no topic %1, or this login is not allowed to describe it. The ACLs will not let %2 create it.</source>
     <translation>Es gibt kein Topic %1, oder dieser Anmeldung fehlt dafür die Berechtigung Describe. Die ACLs erlauben %2 nicht, es zu erstellen.</translation></message>
-  <message><source>They lose access to %1.</source>
-    <translation>Sie verlieren den Zugriff auf %1.</translation></message>
+  <message numerus="yes"><source>This can stop %n running group(s): %1.</source>
+    <translation><numerusform>Das kann %n laufende Gruppe stoppen: %1.</numerusform><numerusform>Das kann %n laufende Gruppen stoppen: %1.</numerusform></translation></message>
   <message><source>This is the first ACL for %1. If the brokers run with allow.everyone.if.no.acl.found=true, everyone else loses access.</source>
     <translation>Dies ist die erste ACL für %1. Wenn die Broker mit allow.everyone.if.no.acl.found=true laufen, verlieren alle anderen den Zugriff.</translation></message>
   <message><source>This is the first ACL for %1. The brokers allow everyone only where no ACL exists, so everyone else loses access, except super users.</source>
     <translation>Dies ist die erste ACL für %1. Die Broker lassen nur dort alle zu, wo es keine ACL gibt. Alle anderen außer Superusern verlieren daher den Zugriff.</translation></message>
+  <message><source>This is the last ACL for %1. The brokers allow everyone where no ACL exists, so everyone gains access.</source>
+    <translation>Dies ist die letzte ACL für %1. Die Broker geben allen Zugriff, wo keine ACL existiert, daher erhalten alle Zugriff.</translation></message>
   <message><source>This principal does not log in with a password.</source>
     <translation>Dieser Principal meldet sich nicht mit einem Passwort an.</translation></message>
   <message><source>This will change what %1 may do.</source>
     <translation>Dies ändert, was %1 darf.</translation></message>
   <message><source>Topic</source>
     <translation>Topic</translation></message>
-  <message><source>Topic names have up to 249 letters, digits, dots, underscores and hyphens.</source>
-    <translation>Topic-Namen bestehen aus bis zu 249 Buchstaben, Ziffern, Punkten, Unterstrichen und Bindestrichen.</translation></message>
   <message><source>Use idempotence</source>
     <translation>Idempotenz nutzen</translation></message>
   <message><source>Use transactions</source>
@@ -431,16 +451,18 @@
     <translation>Benutzer</translation></message>
   <message><source>Users that log in by other means, such as PLAIN or a certificate, are not stored in Kafka.</source>
     <translation>Benutzer, die sich anders anmelden, etwa mit PLAIN oder einem Zertifikat, sind nicht in Kafka gespeichert.</translation></message>
-  <message><source>Verdict</source>
-    <translation>Ergebnis</translation></message>
   <message><source>Whose ACLs: alice, User:alice, or User:* for everyone.</source>
     <translation>Wessen ACLs: alice, User:alice oder User:* für alle.</translation></message>
   <message><source>With a principal or a resource, it lists the ACLs that apply to it, including those for everyone, for all names and for prefixes.</source>
     <translation>Mit einem Principal oder einer Ressource werden die dafür geltenden ACLs aufgelistet, auch die für alle, für alle Namen und für Präfixe.</translation></message>
-  <message><source>With a principal, it shows which ACL decides each operation on a resource; with --operation too, the check fails unless that is allowed. Without a principal, it shows who may use the resource.</source>
-    <translation>Mit einem Principal wird gezeigt, welche ACL über jede Operation auf einer Ressource entscheidet; zusammen mit --operation schlägt die Prüfung fehl, wenn diese nicht erlaubt ist. Ohne Principal wird gezeigt, wer die Ressource verwenden darf.</translation></message>
+  <message><source>With a principal, it shows which ACL decides each operation on a resource; with --operation too, the check fails unless that is allowed. Without a principal, it shows who may use the resource. A name such as payments.* asks about all names that it matches, now or later.</source>
+    <translation>Zeigt mit einem Principal, welche ACL über jede Operation auf einer Ressource entscheidet; kommt --operation hinzu, schlägt die Prüfung fehl, wenn diese nicht erlaubt ist. Zeigt ohne Principal, wer die Ressource verwenden darf. Ein Name wie payments.* fragt nach allen Namen, auf die er jetzt oder später passt.</translation></message>
   <message><source>With a producer's preset: include IdempotentWrite, which Kafka before 2.8 asks for.</source>
     <translation>Bei einer Producer-Voreinstellung: IdempotentWrite einschließen, das Kafka vor 2.8 verlangt.</translation></message>
+  <message><source>With the preset streams: a topic to which the application writes.</source>
+    <translation>Mit der Voreinstellung streams: ein Topic, in das die Anwendung schreibt.</translation></message>
+  <message><source>With the preset streams: the application.id. The application reads --topic.</source>
+    <translation>Mit der Voreinstellung streams: die application.id. Die Anwendung liest --topic.</translation></message>
   <message><source>Without --operation or --preset, it removes the principal's ACLs on the resource for every operation.</source>
     <translation>Ohne --operation oder --preset werden die ACLs des Principals für die Ressource für jede Operation entfernt.</translation></message>
   <message><source>Write messages</source>
@@ -459,8 +481,10 @@
     <translation>eine Voreinstellung erlaubt ihre eigenen Operationen; lassen Sie --operation und --deny weg</translation></message>
   <message><source>a principal is a type and a name: User:alice</source>
     <translation>ein Principal besteht aus Typ und Name: User:alice</translation></message>
-  <message><source>a star would cover all names; to allow that much, write single ACLs</source>
-    <translation>ein Stern würde alle Namen umfassen; um so viel zu erlauben, schreiben Sie einzelne ACLs</translation></message>
+  <message><source>a quote is not closed, or text follows it</source>
+    <translation>ein Anführungszeichen wird nicht geschlossen, oder danach folgt Text</translation></message>
+  <message><source>a star would cover many names; to allow that much, write single ACLs</source>
+    <translation>ein Stern würde viele Namen abdecken; um so viel zu erlauben, legen Sie einzelne ACLs an</translation></message>
   <message><source>a user needs a name</source>
     <translation>ein Benutzer braucht einen Namen</translation></message>
   <message><source>all these ACLs already exist</source>
@@ -469,6 +493,8 @@
     <translation>erlaubt</translation></message>
   <message><source>allowed as a super user</source>
     <translation>als Superuser erlaubt</translation></message>
+  <message><source>allowed, as no ACL exists</source>
+    <translation>erlaubt, da keine ACL existiert</translation></message>
   <message><source>an ACL needs a host, or * for all</source>
     <translation>eine ACL braucht einen Host, oder * für alle</translation></message>
   <message><source>an ACL needs a resource name, or * for all</source>
@@ -487,6 +513,8 @@
     <translation>Benutzer %1 löschen</translation></message>
   <message><source>denied</source>
     <translation>verweigert</translation></message>
+  <message><source>each topic needs an ACL of its own</source>
+    <translation>jedes Topic braucht eine eigene ACL</translation></message>
   <message><source>either name a resource, such as --topic orders, or use --all</source>
     <translation>nennen Sie entweder eine Ressource, etwa --topic orders, oder verwenden Sie --all</translation></message>
   <message><source>enter a user and a topic</source>
@@ -497,8 +525,16 @@
     <translation>alle</translation></message>
   <message><source>exact</source>
     <translation>exakt</translation></message>
+  <message><source>from some hosts</source>
+    <translation>von einigen Hosts</translation></message>
   <message><source>give access</source>
     <translation>Zugriff geben</translation></message>
+  <message><source>groups without an ACL</source>
+    <translation>Gruppen ohne ACL</translation></message>
+  <message><source>import ACLs</source>
+    <translation>ACLs importieren</translation></message>
+  <message><source>in row %1, %2</source>
+    <translation>Zeile %1: %2</translation></message>
   <message><source>it no longer exists: %1</source>
     <translation>sie existiert nicht mehr: %1</translation></message>
   <message><source>matches no group</source>
@@ -511,6 +547,8 @@
     <translation>nennen Sie eine Ressource, etwa --topic orders</translation></message>
   <message><source>name one resource, such as --topic orders</source>
     <translation>nennen Sie genau eine Ressource, etwa --topic orders</translation></message>
+  <message><source>new names in %1</source>
+    <translation>neue Namen unter %1</translation></message>
   <message><source>no ACL</source>
     <translation>keine ACL</translation></message>
   <message><source>no ACL allows it</source>
@@ -519,10 +557,18 @@
     <translation>es fehlt weder eine ACL noch eine Anmeldung</translation></message>
   <message><source>no ACL was specified</source>
     <translation>es wurde keine ACL angegeben</translation></message>
+  <message><source>no client is “%1”, because all principals of this cluster begin with User:</source>
+    <translation>kein Client heißt „%1“, weil alle Principals dieses Clusters mit User: beginnen</translation></message>
   <message><source>no login</source>
     <translation>keine Anmeldung</translation></message>
   <message><source>no mechanism was specified</source>
     <translation>es wurde kein Mechanismus angegeben</translation></message>
+  <message><source>no row names the columns %1</source>
+    <translation>keine Zeile nennt die Spalten %1</translation></message>
+  <message><source>no topic can be named “%1”</source>
+    <translation>kein Topic kann „%1“ heißen</translation></message>
+  <message><source>no topic name can begin with “%1”</source>
+    <translation>kein Topic-Name kann mit „%1“ beginnen</translation></message>
   <message><source>nobody</source>
     <translation>niemand</translation></message>
   <message><source>not known</source>
@@ -531,6 +577,8 @@
     <translation>für %1 %2</translation></message>
   <message><source>on the cluster</source>
     <translation>für den Cluster</translation></message>
+  <message><source>only %1</source>
+    <translation>nur %1</translation></message>
   <message><source>only from %1</source>
     <translation>nur von %1</translation></message>
   <message><source>operation %1</source>
@@ -543,6 +591,8 @@
     <translation>Präfix</translation></message>
   <message><source>set the password of %1</source>
     <translation>Passwort von %1 festlegen</translation></message>
+  <message><source>several columns stand for %1</source>
+    <translation>mehrere Spalten stehen für %1</translation></message>
   <message><source>the ACLs were added, but the login could not be created: %1</source>
     <translation>die ACLs wurden hinzugefügt, aber die Anmeldung konnte nicht erstellt werden: %1</translation></message>
   <message><source>the brokers do not report their super users</source>
@@ -553,22 +603,52 @@
     <translation>Cluster</translation></message>
   <message><source>the cluster resource is named %1</source>
     <translation>die Cluster-Ressource heißt %1</translation></message>
+  <message><source>the column %1 is missing</source>
+    <translation>die Spalte %1 fehlt</translation></message>
+  <message><source>the file has no ACLs</source>
+    <translation>die Datei enthält keine ACLs</translation></message>
+  <message><source>the name “%1” begins or ends with a space</source>
+    <translation>der Name „%1“ beginnt oder endet mit einem Leerzeichen</translation></message>
   <message><source>the new ACL was added, but the old one could not be deleted: %1</source>
     <translation>die neue ACL wurde hinzugefügt, aber die alte konnte nicht gelöscht werden: %1</translation></message>
   <message><source>the password is empty</source>
     <translation>das Passwort ist leer</translation></message>
+  <message><source>the prefix * matches only names that start with a star; to match all names, use the exact name *</source>
+    <translation>das Präfix * passt nur auf Namen, die mit einem Stern beginnen; verwenden Sie für alle Namen den exakten Namen *</translation></message>
   <message><source>the preset %1 does not take --%2</source>
     <translation>die Voreinstellung %1 akzeptiert --%2 nicht</translation></message>
   <message><source>the preset %1 needs --%2</source>
     <translation>die Voreinstellung %1 braucht --%2</translation></message>
+  <message><source>the subnet %1 matches no client, because this cluster compares only single addresses; subnets need Kafka 4.4 and its metadata.version</source>
+    <translation>das Subnetz %1 passt auf keinen Client, weil dieser Cluster nur einzelne Adressen vergleicht; Subnetze brauchen Kafka 4.4 und dessen metadata.version</translation></message>
   <message><source>the user has no password for %1</source>
     <translation>der Benutzer hat kein Passwort für %1</translation></message>
+  <message><source>there are more cells than columns; put quotes around a name that contains the separator</source>
+    <translation>es gibt mehr Zellen als Spalten; setzen Sie Namen, die das Trennzeichen enthalten, in Anführungszeichen</translation></message>
   <message><source>there is no such user</source>
     <translation>diesen Benutzer gibt es nicht</translation></message>
+  <message><source>these names</source>
+    <translation>diese Namen</translation></message>
   <message><source>this ACL already exists</source>
     <translation>diese ACL existiert bereits</translation></message>
+  <message><source>topic names have up to 249 letters, digits, dots, underscores and hyphens</source>
+    <translation>Topic-Namen bestehen aus bis zu 249 Buchstaben, Ziffern, Punkten, Unterstrichen und Bindestrichen</translation></message>
   <message><source>type %1</source>
     <translation>Typ %1</translation></message>
+  <message><source>“%1” is a certificate's name as OpenSSL prints it, and Kafka writes its parts in the opposite order and without spaces (as openssl x509 -subject -nameopt RFC2253 does, after “subject=”)</source>
+    <translation>„%1“ ist ein Zertifikatsname in der Schreibweise von OpenSSL, Kafka schreibt seine Teile aber in umgekehrter Reihenfolge und ohne Leerzeichen (wie openssl x509 -subject -nameopt RFC2253 nach „subject=“)</translation></message>
+  <message><source>“%1” is not a subnet, such as 10.0.0.0/8</source>
+    <translation>„%1“ ist kein Subnetz wie 10.0.0.0/8</translation></message>
+  <message><source>“%1” matches no client, because Kafka knows clients only by their IP address, such as 10.1.2.3</source>
+    <translation>„%1“ passt auf keinen Client, weil Kafka Clients nur an ihrer IP-Adresse erkennt, etwa 10.1.2.3</translation></message>
+  <message><source>“%1” matches no user, because a star is a wildcard only in User:*; each user needs ACLs of its own</source>
+    <translation>„%1“ passt auf keinen Benutzer, weil ein Stern nur in User:* ein Platzhalter ist; jeder Benutzer braucht eigene ACLs</translation></message>
+  <message><source>“%1” matches nothing, and probably means %2</source>
+    <translation>„%1“ passt auf nichts; gemeint ist wohl %2</translation></message>
+  <message><source>“%1” matches nothing, because an ACL has an exact name, a prefix, or * for all names</source>
+    <translation>„%1“ passt auf nichts, weil eine ACL einen exakten Namen, ein Präfix oder * für alle Namen hat</translation></message>
+  <message><source>“%1” would match nothing, so the ACL is for %2.</source>
+    <translation>„%1“ würde auf nichts passen, daher gilt die ACL für %2.</translation></message>
 </context>
 <context>
   <name>AccessStates</name>
@@ -701,12 +781,26 @@
     <translation>Beide Mitglieder wurden ersetzt</translation></message>
   <message><source>By default it shows the last 24 hours. It counts offsets by message timestamp, so Samsa need not have been running. A step says why it is approximate or unknown, and an unknown one is null. A terminal shows a chart, and a pipe gets a table.</source>
     <translation>Zeigt standardmäßig die letzten 24 Stunden. Gezählt werden Offsets nach dem Zeitstempel der Nachrichten, daher muss Samsa nicht gelaufen sein. Ein Schritt nennt den Grund, wenn er ungefähr oder unbekannt ist; ein unbekannter hat den Wert null. Ein Terminal zeigt ein Diagramm, eine Pipe erhält eine Tabelle.</translation></message>
+  <message><source>Catches up</source>
+    <translation>Holt auf</translation></message>
   <message><source>Counts are approximate and the hatched time is unknown, because %1.</source>
     <translation>Die Zahlen sind Näherungswerte, und die schraffierte Zeit ist unbekannt. Grund: %1.</translation></message>
   <message><source>Counts are approximate, because %1.</source>
     <translation>Die Zahlen sind Näherungswerte. Grund: %1.</translation></message>
+  <message><source>Detail</source>
+    <translation>Details</translation></message>
+  <message><source>Diagnosis</source>
+    <translation>Diagnose</translation></message>
+  <message><source>Events and changes</source>
+    <translation>Ereignisse und Änderungen</translation></message>
   <message><source>Falling behind since %1</source>
     <translation>Fällt zurück seit %1</translation></message>
+  <message><source>From %1 to %2</source>
+    <translation>Von %1 bis %2</translation></message>
+  <message><source>Group %1</source>
+    <translation>Gruppe %1</translation></message>
+  <message><source>Group %1 in topic %2</source>
+    <translation>Gruppe %1 im Topic %2</translation></message>
   <message><source>It is recovering.</source>
     <translation>Die Gruppe erholt sich.</translation></message>
   <message><source>It was %1.</source>
@@ -729,6 +823,10 @@
     <translation>Mitglieder starten neu</translation></message>
   <message><source>Messages were skipped</source>
     <translation>Nachrichten wurden übersprungen</translation></message>
+  <message><source>Next step: %1</source>
+    <translation>Nächster Schritt: %1</translation></message>
+  <message><source>No change of members, reset or problem was found in this period.</source>
+    <translation>In diesem Zeitraum wurden keine Mitgliederwechsel, zurückgesetzten Offsets oder Probleme gefunden.</translation></message>
   <message><source>No member read %1 for longer than its retention, so messages may have expired unread.</source>
     <translation>Kein Mitglied hat %1 gelesen, und zwar länger als die Aufbewahrungszeit. Daher können Nachrichten ungelesen abgelaufen sein.</translation></message>
   <message><source>No member read %1.</source>
@@ -761,12 +859,16 @@
     <translation>Partition %1 erhält %2 der Nachrichten, %3-mal so viel wie bei gleichmäßiger Verteilung.</translation></message>
   <message><source>Periodic runs</source>
     <translation>Regelmäßige Läufe</translation></message>
+  <message><source>Read</source>
+    <translation>Gelesen</translation></message>
   <message><source>Reads the group's past from the cluster, by default for the last 6 hours. Each point has the lag at its time, and the messages that were written and read in the step after it. The events are changes of members, resets and problems. Commits and members need the right to read __consumer_offsets.</source>
     <translation>Liest die Vergangenheit der Gruppe aus dem Cluster, standardmäßig die letzten 6 Stunden. Jeder Punkt enthält den Lag zu seiner Zeit und die Nachrichten, die im folgenden Schritt geschrieben und gelesen wurden. Ereignisse sind Mitgliederwechsel, zurückgesetzte Offsets und Probleme. Commits und Mitglieder erfordern das Recht, __consumer_offsets zu lesen.</translation></message>
   <message><source>Rebalancing since %1</source>
     <translation>Im Rebalancing seit %1</translation></message>
   <message><source>Samsa could only count some messages as it saw them arrive</source>
     <translation>Samsa konnte einige Nachrichten nur bei ihrer Ankunft zählen</translation></message>
+  <message><source>Samsa has data for only a part of this period, so events may be missing.</source>
+    <translation>Samsa hat nur für einen Teil dieses Zeitraums Daten, daher können Ereignisse fehlen.</translation></message>
   <message><source>Samsa has kept only some of the commits of that time</source>
     <translation>Samsa hat nur einen Teil der Commits aus dieser Zeit aufbewahrt</translation></message>
   <message><source>Show how many messages a topic got over time</source>
@@ -813,6 +915,8 @@
     <translation><numerusform>Die Gruppe wurde in %1 um %Ln Nachricht vorgesetzt.</numerusform><numerusform>Die Gruppe wurde in %1 um %Ln Nachrichten vorgesetzt.</numerusform></translation></message>
   <message numerus="yes"><source>The group went back by %Ln message(s) in %1.</source>
     <translation><numerusform>Die Gruppe ging in %1 um %Ln Nachricht zurück.</numerusform><numerusform>Die Gruppe ging in %1 um %Ln Nachrichten zurück.</numerusform></translation></message>
+  <message><source>The group's past is not known, because %1.</source>
+    <translation>Die Vergangenheit der Gruppe ist nicht bekannt. Grund: %1.</translation></message>
   <message><source>The group.</source>
     <translation>Die Gruppe.</translation></message>
   <message><source>The hatched time is unknown, because %1.</source>
@@ -847,22 +951,36 @@
     <translation>Das Topic erhielt etwa %1 Nachrichten weniger als üblich, dann %2 mehr als üblich.</translation></message>
   <message><source>The topic.</source>
     <translation>Das Topic.</translation></message>
+  <message><source>The vertical lines mark the changes that are listed below.</source>
+    <translation>Die senkrechten Linien markieren die unten aufgeführten Änderungen.</translation></message>
   <message><source>They arrived steadily, at about %1.</source>
     <translation>Sie kamen gleichmäßig an, etwa %1.</translation></message>
   <message><source>They were deleted from %1 before the group read them.</source>
     <translation>Sie wurden aus %1 gelöscht, bevor die Gruppe sie gelesen hatte.</translation></message>
+  <message><source>Time</source>
+    <translation>Zeit</translation></message>
   <message><source>Unknown</source>
     <translation>Unbekannt</translation></message>
+  <message><source>Unread messages expire</source>
+    <translation>Ungelesene Nachrichten verfallen</translation></message>
+  <message><source>Until</source>
+    <translation>Bis</translation></message>
   <message><source>Waiting for a broker since %1</source>
     <translation>Wartet auf einen Broker seit %1</translation></message>
   <message><source>Waiting for an open transaction since %1</source>
     <translation>Wartet auf eine offene Transaktion seit %1</translation></message>
+  <message><source>What happened</source>
+    <translation>Was geschah</translation></message>
   <message><source>What is only in tiered storage was left unread. Add --tiered to read it.</source>
     <translation>Was nur im Tiered Storage liegt, blieb ungelesen. Fügen Sie --tiered hinzu, um es zu lesen.</translation></message>
   <message><source>What was read</source>
     <translation>Die gelesene Menge</translation></message>
   <message><source>What was written</source>
     <translation>Die geschriebene Menge</translation></message>
+  <message><source>Written</source>
+    <translation>Geschrieben</translation></message>
+  <message><source>Written and read (per second)</source>
+    <translation>Geschrieben und gelesen (pro Sekunde)</translation></message>
   <message><source>a member joined</source>
     <translation>dem Beitritt eines Mitglieds</translation></message>
   <message><source>a member joined and left again</source>
@@ -883,6 +1001,8 @@
     <translation>allen %1 Gruppen</translation></message>
   <message><source>at least %1</source>
     <translation>mindestens %1</translation></message>
+  <message><source>before %1</source>
+    <translation>vor %1</translation></message>
   <message><source>both groups</source>
     <translation>beiden Gruppen</translation></message>
   <message><source>in the future</source>
@@ -901,6 +1021,8 @@
     <translation>dem Austausch der Mitglieder</translation></message>
   <message><source>its offsets were reset</source>
     <translation>dem Zurücksetzen der Offsets</translation></message>
+  <message><source>lag</source>
+    <translation>Lag</translation></message>
   <message><source>messages were skipped</source>
     <translation>dem Überspringen von Nachrichten</translation></message>
   <message><source>new members joined</source>
@@ -911,6 +1033,8 @@
     <translation>eine Nachricht alle %1</translation></message>
   <message><source>only a part of the step is known</source>
     <translation>nur ein Teil des Schritts ist bekannt</translation></message>
+  <message><source>read</source>
+    <translation>gelesen</translation></message>
   <message><source>read the activity of %1</source>
     <translation>die Aktivität von %1 lesen</translation></message>
   <message><source>reading is known only up to the last commit</source>
@@ -921,6 +1045,8 @@
     <translation>dem Austausch einiger Mitglieder</translation></message>
   <message><source>some messages arrived at other times than their timestamps say</source>
     <translation>einige Nachrichten kamen zu anderen Zeiten an, als ihre Zeitstempel angeben</translation></message>
+  <message><source>still open</source>
+    <translation>dauert an</translation></message>
   <message><source>the commits before that time were not found</source>
     <translation>die Commits vor dieser Zeit wurden nicht gefunden</translation></message>
   <message><source>the commits from that time do not show how much was read</source>
@@ -945,6 +1071,8 @@
     <translation>heute, %1</translation></message>
   <message><source>unknown</source>
     <translation>unbekannt</translation></message>
+  <message><source>written</source>
+    <translation>geschrieben</translation></message>
 </context>
 <context>
   <name>Alerts</name>
@@ -2101,6 +2229,8 @@
     <translation>Diese Topics wurden nicht gesichert, weil der Cluster sie nicht anzeigt: %1.</translation></message>
   <message><source>This cluster has no ACLs, so the saved ones do not protect the messages here.</source>
     <translation>Dieser Cluster hat keine ACLs, daher schützen die gesicherten ACLs die Nachrichten hier nicht.</translation></message>
+  <message><source>This cluster keeps its own record of resends, so dead letters that were sent again before the backup may count as open.</source>
+    <translation>Dieser Cluster behält sein eigenes Sendeprotokoll, daher gelten Dead Letters, die vor der Sicherung erneut gesendet wurden, möglicherweise als offen.</translation></message>
   <message><source>This login may not write to %1, so it needs more rights for an undo.</source>
     <translation>Diese Anmeldung darf nicht in %1 schreiben und braucht daher zum Rückgängigmachen mehr Rechte.</translation></message>
   <message><source>Time</source>
@@ -2688,6 +2818,8 @@
     <translation>kein Broker läuft</translation></message>
   <message><source>no entry is of the kind "%1"; the log has %2</source>
     <translation>kein Eintrag ist von der Art „%1“; das Log enthält %2</translation></message>
+  <message><source>no topic matches, and patterns leave out internal topics</source>
+    <translation>kein Topic passt, und Muster lassen interne Topics aus</translation></message>
   <message><source>nothing</source>
     <translation>nichts</translation></message>
   <message><source>paused</source>
@@ -2734,6 +2866,8 @@
     <translation><numerusform>diese Anmeldung kann %Ln Topic nicht sehen</numerusform><numerusform>diese Anmeldung kann %Ln Topics nicht sehen</numerusform></translation></message>
   <message><source>this login is not allowed to describe the cluster, so topics may be hidden from it</source>
     <translation>dieser Anmeldung fehlt die Berechtigung Describe für den Cluster, daher sieht sie möglicherweise nicht alle Topics</translation></message>
+  <message><source>this pattern matches nothing</source>
+    <translation>dieses Muster passt auf nichts</translation></message>
   <message><source>through %1: %2</source>
     <translation>über %1: %2</translation></message>
   <message><source>undo</source>
@@ -2755,6 +2889,8 @@
     <translation>%1, Mittel über %2</translation></message>
   <message><source>%1/s</source>
     <translation>%1/s</translation></message>
+  <message><source>%1: %2</source>
+    <translation>%1: %2</translation></message>
   <message><source>%1: approximate, because %2.</source>
     <translation>%1: Näherungswert. Grund: %2.</translation></message>
   <message><source>%1: unknown, because %2.</source>
@@ -2865,14 +3001,24 @@
 </context>
 <context>
   <name>ClusterFacts</name>
-  <message><source>%1 is recovering. %2</source>
-    <translation>%1 erholt sich. %2</translation></message>
-  <message><source>%1 needs you first. %2</source>
-    <translation>%1 braucht Sie zuerst. %2</translation></message>
-  <message><source>%1 needs you. %2</source>
-    <translation>%1 braucht Sie. %2</translation></message>
+  <message><source>%1 %2</source><comment>Two sentences</comment>
+    <translation>%1 %2</translation></message>
+  <message><source>%1 (%2)</source>
+    <translation>%1 (%2)</translation></message>
+  <message><source>%1 is recovering.</source>
+    <translation>%1 erholt sich.</translation></message>
+  <message><source>%1 needs you first.</source>
+    <translation>Kümmern Sie sich zuerst um %1.</translation></message>
+  <message><source>%1 needs you.</source>
+    <translation>Bei %1 besteht Handlungsbedarf.</translation></message>
+  <message><source>%1 severe</source>
+    <translation>%1 schwer</translation></message>
   <message numerus="yes"><source>%1, %n broker(s)</source>
     <translation><numerusform>%1, %n Broker</numerusform><numerusform>%1, %n Broker</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln finding(s)</source>
+    <translation><numerusform>%Ln Befund</numerusform><numerusform>%Ln Befunde</numerusform></translation></message>
+  <message><source>, </source>
+    <translation>, </translation></message>
   <message><source>All clusters are fine.</source>
     <translation>Alle Cluster sind in Ordnung.</translation></message>
   <message><source>All known problems are muted.</source>
@@ -2911,6 +3057,8 @@
     <translation><numerusform>Es ist kein Problem bekannt, aber Samsa konnte %n Cluster nicht prüfen.</numerusform><numerusform>Es ist kein Problem bekannt, aber Samsa konnte %n Cluster nicht prüfen.</numerusform></translation></message>
   <message><source>None</source>
     <translation>Keine</translation></message>
+  <message><source>Not everything could be checked.</source>
+    <translation>Nicht alles konnte geprüft werden.</translation></message>
   <message><source>Production</source>
     <translation>Produktion</translation></message>
   <message><source>Remote</source>
@@ -2923,6 +3071,8 @@
     <translation>Samsa prüft noch und hat bisher kein Problem gefunden.</translation></message>
   <message><source>Start</source>
     <translation>Starten</translation></message>
+  <message><source>The last review was on %1.</source>
+    <translation>Letzte Prüfung: %1.</translation></message>
   <message><source>This computer</source>
     <translation>Dieser Computer</translation></message>
   <message><source>Topics may be hidden from this login.</source>
@@ -3054,30 +3204,56 @@
     <translation>Ein Key, der mit einem Tombstone endet, verschwindet später.</translation></message>
   <message><source>A sample of %1 becomes about %2</source>
     <translation>Aus einer Stichprobe (%1) werden etwa %2</translation></message>
+  <message><source>An open transaction holds compaction back until it is committed or aborted.</source>
+    <translation>Eine offene Transaktion hält die Compaction auf, bis sie committet oder abgebrochen wird.</translation></message>
+  <message><source>At the current write rate, compaction does not start within a year.</source>
+    <translation>Bei der aktuellen Schreibrate beginnt die Compaction nicht innerhalb eines Jahres.</translation></message>
+  <message><source>Beyond retention</source>
+    <translation>Außerhalb der Retention</translation></message>
+  <message><source>Compactable now</source>
+    <translation>Jetzt bereit für Compaction</translation></message>
+  <message><source>Compacted in the end</source>
+    <translation>Am Ende entfernt</translation></message>
   <message><source>Compaction and retention are counted separately, so a message may be in both figures.</source>
     <translation>Compaction und Retention werden getrennt gezählt, daher kann eine Nachricht in beiden Zahlen stecken.</translation></message>
-  <message><source>Compaction can finish as soon as new messages make the active segments roll and enough of the log is dirty.</source>
-    <translation>Die Compaction kann abgeschlossen werden, sobald neue Nachrichten die aktiven Segmente wechseln lassen und genug vom Log unbereinigt ist.</translation></message>
-  <message><source>Compaction finishes %1 at the earliest, once the active segments have rolled. Segments roll only while messages arrive.</source>
-    <translation>Die Compaction endet frühestens, wenn die aktiven Segmente gewechselt haben (%1). Segmente wechseln nur, solange Nachrichten eintreffen.</translation></message>
+  <message><source>Compaction can start at any time.</source>
+    <translation>Die Compaction kann jederzeit beginnen.</translation></message>
   <message><source>Compaction has nothing to remove</source>
     <translation>Die Compaction hat nichts zu entfernen</translation></message>
   <message><source>Compaction has removed %1</source>
     <translation>Die Compaction hat %1 entfernt</translation></message>
+  <message><source>Compaction is certain</source>
+    <translation>Compaction steht fest</translation></message>
   <message><source>Compaction is off, so old values stay, too.</source>
     <translation>Die Compaction ist aus, daher bleiben auch alte Werte.</translation></message>
   <message><source>Compaction is off. Add --set cleanup.policy=compact to see what it would remove.</source>
     <translation>Die Compaction ist aus. Ergänzen Sie --set cleanup.policy=compact, um zu sehen, was sie entfernen würde.</translation></message>
-  <message><source>Compaction permanently removes %1.</source>
-    <translation>Die Compaction entfernt %1 endgültig.</translation></message>
-  <message><source>Compaction permanently removes about %1.</source>
-    <translation>Die Compaction entfernt etwa %1 endgültig.</translation></message>
+  <message><source>Compaction keeps every message for at least %1 (min.compaction.lag.ms).</source>
+    <translation>Die Compaction behält jede Nachricht mindestens %1 (min.compaction.lag.ms).</translation></message>
+  <message><source>Compaction leaves the active segments alone until a new message rolls them.</source>
+    <translation>Die Compaction lässt die aktiven Segmente aus, bis eine neue Nachricht ein neues Segment beginnt.</translation></message>
+  <message><source>Compaction may be waiting until more than %1 of a partition is new since its last run (min.cleanable.dirty.ratio).</source>
+    <translation>Die Compaction wartet möglicherweise, bis seit ihrem letzten Lauf mehr als %1 einer Partition neu sind (min.cleanable.dirty.ratio).</translation></message>
   <message><source>Compaction permanently removes all but the latest message of each key. The rest of the topic may lose a larger share.</source>
     <translation>Die Compaction entfernt endgültig alle Nachrichten außer der neuesten jedes Keys. Der Rest des Topics kann einen größeren Anteil verlieren.</translation></message>
+  <message><source>Compaction starts %1 at the earliest.</source>
+    <translation>Die Compaction beginnt frühestens %1.</translation></message>
+  <message><source>Compaction starts after the next write at the earliest.</source>
+    <translation>Die Compaction beginnt frühestens nach dem nächsten Schreibvorgang.</translation></message>
+  <message><source>Compaction starts in the log cleaner's next round.</source>
+    <translation>Die Compaction beginnt im nächsten Durchlauf des Log Cleaners.</translation></message>
+  <message><source>Compaction waits until more than %1 of a partition is new since its last run (min.cleanable.dirty.ratio).</source>
+    <translation>Die Compaction wartet, bis seit ihrem letzten Lauf mehr als %1 einer Partition neu sind (min.cleanable.dirty.ratio).</translation></message>
   <message><source>Compaction will be off, so old values stay, too.</source>
     <translation>Die Compaction ist danach aus, daher bleiben auch alte Werte.</translation></message>
+  <message><source>Deletion is certain</source>
+    <translation>Löschung steht fest</translation></message>
   <message><source>Each key has only one message so far.</source>
     <translation>Jeder Key hat bisher nur eine Nachricht.</translation></message>
+  <message><source>Earliest compaction</source>
+    <translation>Früheste Compaction</translation></message>
+  <message><source>Earliest deletion</source>
+    <translation>Früheste Löschung</translation></message>
   <message><source>Estimate what compaction removes from a topic, and when</source>
     <translation>Schätzen, was die Compaction aus einem Topic entfernt und wann</translation></message>
   <message><source>Estimate with this setting, given as NAME=VALUE, without applying it.</source>
@@ -3086,48 +3262,60 @@
     <translation>Jede Nachricht hat einen Key. Ein Topic mit Compaction lehnt Nachrichten ohne Key ab.</translation></message>
   <message><source>Every message is kept</source>
     <translation>Jede Nachricht bleibt erhalten</translation></message>
-  <message><source>How many messages retention deletes now is not known from this sample.</source>
-    <translation>Wie viele Nachrichten die Retention jetzt löscht, lässt sich aus dieser Stichprobe nicht sagen.</translation></message>
+  <message><source>Freed by compaction</source>
+    <translation>Frei durch Compaction</translation></message>
+  <message><source>Freed by retention</source>
+    <translation>Frei durch Retention</translation></message>
+  <message><source>Held back by</source>
+    <translation>Aufgehalten durch</translation></message>
+  <message><source>It finishes %1 at the earliest.</source>
+    <translation>Sie endet frühestens %1.</translation></message>
   <message><source>It has kept the latest message of each key, which makes %1.</source>
     <translation>Sie hat die neueste Nachricht jedes Keys behalten, insgesamt %1.</translation></message>
-  <message><source>It reads the whole topic once, and changes nothing.</source>
-    <translation>Das ganze Topic wird einmal gelesen; geändert wird nichts.</translation></message>
-  <message><source>Kafka does not report its segments, so the time is an estimate.</source>
-    <translation>Kafka meldet seine Segmente nicht, daher ist die Zeit geschätzt.</translation></message>
-  <message><source>Kafka does not report segment boundaries or how far the cleaner got, so both are estimated. Times assume the current write rate.</source>
-    <translation>Kafka meldet weder Segmentgrenzen noch den Fortschritt des Cleaners, daher ist beides geschätzt. Die Zeiten setzen die aktuelle Schreibrate voraus.</translation></message>
+  <message><source>It reads the whole topic once, and changes nothing. Its times are the earliest ones, whether writes stop or go on at the current rate.</source>
+    <translation>Liest das ganze Topic einmal und ändert nichts. Die Zeiten sind die frühestmöglichen, gleich ob das Schreiben aufhört oder mit der aktuellen Rate weitergeht.</translation></message>
+  <message><source>Kafka deletes whole segments, so a message stays until the rest of its segment is beyond the limit, too.</source>
+    <translation>Kafka löscht ganze Segmente. Eine Nachricht bleibt daher, bis auch der Rest ihres Segments jenseits der Grenze liegt.</translation></message>
+  <message><source>Kafka does not report its segments or how far its log cleaner has come, so the time of compaction is an estimate.</source>
+    <translation>Kafka meldet weder seine Segmente noch den Fortschritt seines Log Cleaners, daher ist der Zeitpunkt der Compaction geschätzt.</translation></message>
+  <message><source>Keys</source>
+    <translation>Keys</translation></message>
+  <message><source>Messages</source>
+    <translation>Nachrichten</translation></message>
   <message><source>Messages are deleted after %1</source>
     <translation>Nachrichten werden nach %1 gelöscht</translation></message>
   <message><source>Messages are deleted after %1, or when a partition exceeds %2</source>
     <translation>Nachrichten werden nach %1 gelöscht, oder wenn eine Partition %2 überschreitet</translation></message>
   <message><source>Messages are deleted when a partition exceeds %1</source>
     <translation>Nachrichten werden gelöscht, wenn eine Partition %1 überschreitet</translation></message>
-  <message><source>Messages in the active segments are removed only after a new message makes those segments roll.</source>
-    <translation>Nachrichten in den aktiven Segmenten werden erst entfernt, nachdem eine neue Nachricht diese Segmente wechseln lässt.</translation></message>
   <message><source>Messages of aborted transactions were counted like the others.</source>
     <translation>Nachrichten abgebrochener Transaktionen wurden wie die anderen gezählt.</translation></message>
   <message><source>No key with several messages was found.</source>
     <translation>Es wurde kein Key mit mehreren Nachrichten gefunden.</translation></message>
-  <message><source>Not all of the topic was read: %1.</source>
-    <translation>Das Topic wurde nicht ganz gelesen: %1.</translation></message>
+  <message><source>Not all of the topic was read (%1), so it is unknown when messages are removed.</source>
+    <translation>Das Topic wurde nicht ganz gelesen (%1), daher ist unbekannt, wann Nachrichten entfernt werden.</translation></message>
   <message><source>Nothing was changed: samsa topic set applies settings.</source>
     <translation>Es wurde nichts geändert: samsa topic set wendet Einstellungen an.</translation></message>
-  <message><source>Retention deletes nothing now.</source>
-    <translation>Die Retention löscht jetzt nichts.</translation></message>
-  <message><source>Retention deletes nothing yet; the oldest messages are due %1.</source>
-    <translation>Die Retention löscht noch nichts; die ältesten Nachrichten sind %1 fällig.</translation></message>
+  <message><source>Partition</source>
+    <translation>Partition</translation></message>
+  <message><source>Retention can permanently delete up to %1 at any time.</source>
+    <translation>Die Retention kann jederzeit bis zu %1 endgültig löschen.</translation></message>
+  <message><source>Retention deletes nothing until the topic grows.</source>
+    <translation>Die Retention löscht nichts, bis das Topic wächst.</translation></message>
+  <message><source>Retention deletes the oldest messages %1 at the earliest.</source>
+    <translation>Die Retention löscht die ältesten Nachrichten frühestens %1.</translation></message>
   <message><source>Retention permanently deletes about %1 at the brokers' next check.</source>
     <translation>Die Retention löscht bei der nächsten Prüfung der Broker etwa %1 endgültig.</translation></message>
   <message><source>Samsa found %1 without a key. Compaction removes such messages, and a compacted topic refuses new ones.</source>
     <translation>Samsa hat %1 ohne Key gefunden. Die Compaction entfernt solche Nachrichten, und ein Topic mit Compaction lehnt neue ab.</translation></message>
-  <message><source>Set max.compaction.lag.ms to limit that wait.</source>
-    <translation>Setzen Sie max.compaction.lag.ms, um diese Wartezeit zu begrenzen.</translation></message>
+  <message><source>Set max.compaction.lag.ms to %1 or more to limit the wait.</source>
+    <translation>Setzen Sie max.compaction.lag.ms auf %1 oder mehr, um die Wartezeit zu begrenzen.</translation></message>
+  <message><source>Set max.compaction.lag.ms to limit the wait.</source>
+    <translation>Setzen Sie max.compaction.lag.ms, um die Wartezeit zu begrenzen.</translation></message>
+  <message><source>Size</source>
+    <translation>Größe</translation></message>
   <message><source>The latest message of each key stays</source>
     <translation>Die neueste Nachricht jedes Keys bleibt</translation></message>
-  <message><source>The log cleaner removes about %1 in its next rounds.</source>
-    <translation>Der Log-Cleaner entfernt in seinen nächsten Durchläufen etwa %1.</translation></message>
-  <message><source>The log cleaner starts on this in its next round, usually within a minute.</source>
-    <translation>Der Log-Cleaner beginnt damit in seinem nächsten Durchlauf, meist binnen einer Minute.</translation></message>
   <message><source>The topic has no messages.</source>
     <translation>Das Topic hat keine Nachrichten.</translation></message>
   <message><source>The topic has so many keys that only a sample of them was counted.</source>
@@ -3136,22 +3324,30 @@
     <translation>Das Topic.</translation></message>
   <message><source>There are too many keys to hold in memory, so their number is estimated from a sample.</source>
     <translation>Es sind zu viele Keys für den Arbeitsspeicher, daher wird ihre Anzahl aus einer Stichprobe geschätzt.</translation></message>
+  <message><source>Tombstones</source>
+    <translation>Tombstones</translation></message>
   <message><source>Turning it on would remove %1.</source>
     <translation>Eingeschaltet würde sie %1 entfernen.</translation></message>
+  <message><source>Waits for a write</source>
+    <translation>Wartet auf Schreibvorgang</translation></message>
   <message><source>about %1 of %2 (%3)</source>
     <translation>etwa %1 von %2 (%3)</translation></message>
   <message><source>after a write</source>
     <translation>nach einem Schreibvorgang</translation></message>
   <message><source>analyze %1</source>
     <translation>%1 analysieren</translation></message>
+  <message><source>any time</source>
+    <translation>jederzeit</translation></message>
   <message><source>at least %1 of the first %2 (%3)</source>
     <translation>mindestens %1 der ersten %2 (%3)</translation></message>
   <message><source>in %1</source>
-    <translation>noch %1</translation></message>
+    <translation>in %1</translation></message>
   <message><source>never</source>
     <translation>nie</translation></message>
   <message><source>not within a year</source>
     <translation>nicht binnen eines Jahres</translation></message>
+  <message><source>nothing to remove</source>
+    <translation>nichts zu entfernen</translation></message>
   <message><source>now</source>
     <translation>jetzt</translation></message>
   <message><source>only the first %1 were read</source>
@@ -3162,43 +3358,6 @@
     <translation>Partition %1 hat keinen Leader</translation></message>
   <message><source>read %1</source>
     <translation>%1 lesen</translation></message>
-</context>
-<context>
-  <name>CompareDialog</name>
-  <message><source>%1 were compared only in part, because %2.</source>
-    <translation>%1 wurden nur teilweise verglichen. Grund: %2.</translation></message>
-  <message><source>%1 were not compared, because %2.</source>
-    <translation>%1 wurden nicht verglichen. Grund: %2.</translation></message>
-  <message numerus="yes"><source>%n difference(s).</source>
-    <translation><numerusform>%n Unterschied.</numerusform><numerusform>%n Unterschiede.</numerusform></translation></message>
-  <message><source>Choose a cluster and press Compare.</source>
-    <translation>Wählen Sie einen Cluster und dann „Vergleichen“.</translation></message>
-  <message><source>Close</source>
-    <translation>Schließen</translation></message>
-  <message><source>Compare</source>
-    <translation>Vergleichen</translation></message>
-  <message><source>Compare clusters</source>
-    <translation>Cluster vergleichen</translation></message>
-  <message><source>Compare topics of the same name, not originals with their copies</source>
-    <translation>Gleichnamige Topics vergleichen, nicht Originale mit ihren Kopien</translation></message>
-  <message><source>Comparing with %1…</source>
-    <translation>Vergleich mit %1…</translation></message>
-  <message><source>Difference</source>
-    <translation>Unterschied</translation></message>
-  <message><source>Differences</source>
-    <translation>Unterschiede</translation></message>
-  <message><source>How %1 differs from another cluster in topics, settings, ACLs and schemas.</source>
-    <translation>Wie sich %1 in Topics, Einstellungen, ACLs und Schemas von einem anderen Cluster unterscheidet.</translation></message>
-  <message><source>Name</source>
-    <translation>Name</translation></message>
-  <message><source>No differences in what could be compared.</source>
-    <translation>Keine Unterschiede in dem, was verglichen werden konnte.</translation></message>
-  <message><source>No differences.</source>
-    <translation>Keine Unterschiede.</translation></message>
-  <message><source>Other cluster</source>
-    <translation>Anderer Cluster</translation></message>
-  <message><source>Part</source>
-    <translation>Bereich</translation></message>
 </context>
 <context>
   <name>CompareView</name>
@@ -4346,8 +4505,8 @@
     <translation>Der Name des Connectors.</translation></message>
   <message><source>The name of the connector. The default is the name in the file.</source>
     <translation>Der Name des Connectors. Standard ist der Name in der Datei.</translation></message>
-  <message><source>The names of the connectors.</source>
-    <translation>Die Namen der Connectors.</translation></message>
+  <message><source>The names of the connectors, or patterns such as 'test-*'.</source>
+    <translation>Die Namen der Connectors oder Muster wie 'test-*'.</translation></message>
   <message><source>The new level.</source>
     <translation>Das neue Level.</translation></message>
   <message><source>The new secret in %1 stays, because Samsa keeps no copy of the previous one.</source>
@@ -9283,8 +9442,8 @@
     <translation>Die Gruppe.</translation></message>
   <message><source>The group. If it does not exist, it is created with offsets in the topics that you name.</source>
     <translation>Die Gruppe. Existiert sie nicht, wird sie mit Offsets in den Topics erstellt, die Sie angeben.</translation></message>
-  <message><source>The groups to delete.</source>
-    <translation>Die zu löschenden Gruppen.</translation></message>
+  <message><source>The groups to delete, or patterns such as 'test-*'.</source>
+    <translation>Die zu löschenden Gruppen oder Muster wie 'test-*'.</translation></message>
   <message><source>The lag is the number of messages that a group can still read. Behind is the age of the oldest of them.</source>
     <translation>Der Lag ist die Zahl der Nachrichten, die eine Gruppe noch lesen kann. Rückstand ist das Alter der ältesten davon.</translation></message>
   <message numerus="yes"><source>The lag of %n more group(s) is not exact.</source>
@@ -10897,6 +11056,8 @@
     <translation>Broker stoppen oder starten</translation></message>
   <message><source>The cluster %1 and all its data will be permanently deleted.</source>
     <translation>Der Cluster %1 und alle seine Daten werden endgültig gelöscht.</translation></message>
+  <message><source>The cluster has no quorum, so no other broker can take over.</source>
+    <translation>Der Cluster hat kein Quorum, daher kann kein anderer Broker übernehmen.</translation></message>
   <message><source>The cluster is stopped and started again.</source>
     <translation>Der Cluster wird gestoppt und wieder gestartet.</translation></message>
   <message><source>They are disconnected until the cluster is back.</source>
@@ -11025,6 +11186,14 @@
     <translation>%1; verwenden Sie eine Anmeldung mit Describe auf allen Topics, oder nennen Sie die zu verschiebenden Topics</translation></message>
   <message numerus="yes"><source>%Ln move(s) not started</source>
     <translation><numerusform>%Ln Verschiebung nicht gestartet</numerusform><numerusform>%Ln Verschiebungen nicht gestartet</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln partition(s) of %1 would go offline.</source>
+    <translation><numerusform>%Ln Partition von %1 würde offline gehen.</numerusform><numerusform>%Ln Partitionen von %1 würden offline gehen.</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln partition(s) of %1 would keep failing, as now.</source>
+    <translation><numerusform>%Ln Partition von %1 bliebe wie jetzt gestört.</numerusform><numerusform>%Ln Partitionen von %1 blieben wie jetzt gestört.</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln partition(s) of %1 would lose messages in an unclean election.</source>
+    <translation><numerusform>%Ln Partition von %1 würde durch die Wahl eines nicht synchronen Leaders Nachrichten verlieren.</numerusform><numerusform>%Ln Partitionen von %1 würden durch die Wahl nicht synchroner Leader Nachrichten verlieren.</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln partition(s) of %1 would refuse writes with acks=all.</source>
+    <translation><numerusform>%Ln Partition von %1 würde Schreibvorgänge mit acks=all ablehnen.</numerusform><numerusform>%Ln Partitionen von %1 würden Schreibvorgänge mit acks=all ablehnen.</numerusform></translation></message>
   <message numerus="yes"><source>%Ln partition(s) will stop moving.</source>
     <translation><numerusform>Die Verschiebung von %Ln Partition wird abgebrochen.</numerusform><numerusform>Die Verschiebung von %Ln Partitionen wird abgebrochen.</numerusform></translation></message>
   <message numerus="yes"><source>%Ln replica(s)</source>
@@ -11063,6 +11232,8 @@
     <translation>Eine Partition und ihre Broker, wie in orders-0=2,3.</translation></message>
   <message><source>A quota for an IP address cannot also name a user or a client ID.</source>
     <translation>Eine Quota für eine IP-Adresse kann nicht zugleich einen Benutzer oder eine Client-ID nennen.</translation></message>
+  <message><source>A rack whose brokers would all stop.</source>
+    <translation>Ein Rack, dessen Broker alle stoppen würden.</translation></message>
   <message><source>Abort an open or hanging transaction</source>
     <translation>Offene oder hängende Transaktion abbrechen</translation></message>
   <message><source>Abort hanging transaction</source>
@@ -11083,6 +11254,8 @@
     <translation>Alter</translation></message>
   <message><source>All %1 brokers are up</source>
     <translation>Alle %1 Broker laufen</translation></message>
+  <message><source>Already</source>
+    <translation>Schon jetzt</translation></message>
   <message><source>Also list the producers that the partitions remember.</source>
     <translation>Auch die Producer auflisten, die sich die Partitionen merken.</translation></message>
   <message><source>Also list the replicas in each directory, largest first.</source>
@@ -11093,6 +11266,8 @@
     <translation>Partitionen ausgleichen</translation></message>
   <message><source>Balance the brokers by size</source>
     <translation>Broker nach Größe ausgleichen</translation></message>
+  <message><source>Blocked</source>
+    <translation>Blockiert</translation></message>
   <message><source>Broker</source>
     <translation>Broker</translation></message>
   <message><source>Broker %1</source>
@@ -11159,6 +11334,8 @@
     <translation>Ändert den Leader für %1. Clients wechseln von selbst, und es werden keine Daten kopiert.</translation></message>
   <message><source>Check the cluster's health</source>
     <translation>Zustand des Clusters prüfen</translation></message>
+  <message><source>Check what stopping brokers would break</source>
+    <translation>Prüfen, was beim Stoppen von Brokern ausfallen würde</translation></message>
   <message><source>Checks that every broker answers and serves its groups and transactions, that the quorum has a leader and that all replicas are in sync. The check also fails if that cannot be found out, for example because the login is not allowed to see every topic.</source>
     <translation>Prüft, ob jeder Broker antwortet und seine Gruppen und Transaktionen bedient, das Quorum einen Leader hat und alle Replikate synchron sind. Die Prüfung schlägt auch fehl, wenn sich das nicht feststellen lässt, etwa weil die Anmeldung nicht jedes Topic sehen darf.</translation></message>
   <message><source>Choose the brokers of partitions</source>
@@ -11217,6 +11394,8 @@
     <translation>Epoche</translation></message>
   <message><source>Even</source>
     <translation>Gleichmäßig</translation></message>
+  <message><source>Every partition would keep a leader and accept writes.</source>
+    <translation>Jede Partition hätte weiterhin einen Leader und würde Schreibvorgänge annehmen.</translation></message>
   <message><source>Every throttle on replication will be removed.</source>
     <translation>Jede Drosselung der Replikation wird entfernt.</translation></message>
   <message><source>Feature</source>
@@ -11307,6 +11486,8 @@
     <translation>Log-Verzeichnisse und ihren freien Platz auflisten</translation></message>
   <message><source>Listeners</source>
     <translation>Listener</translation></message>
+  <message><source>Lists the partitions that would be offline, that would be blocked for writes with acks=all, or that would lose messages in an unclean election. It changes nothing. The check fails if there are any, if the controller quorum would be lost, or if that cannot be found out.</source>
+    <translation>Listet die Partitionen auf, die offline oder für Schreibvorgänge mit acks=all blockiert wären oder durch die Wahl eines nicht synchronen Leaders Nachrichten verlieren würden. Ändert nichts. Die Prüfung schlägt fehl, wenn es solche gibt, wenn das Controller-Quorum verloren ginge oder wenn sich das nicht feststellen lässt.</translation></message>
   <message><source>Load</source>
     <translation>Last</translation></message>
   <message><source>Log directories</source>
@@ -11347,6 +11528,8 @@
     <translation>Verschiebungen</translation></message>
   <message><source>Name</source>
     <translation>Name</translation></message>
+  <message><source>Name a broker, or a rack (--rack).</source>
+    <translation>Geben Sie einen Broker oder ein Rack an (--rack).</translation></message>
   <message><source>Name the topics, or give --all.</source>
     <translation>Nennen Sie die Topics, oder geben Sie --all an.</translation></message>
   <message><source>New partitions will no longer be placed on it.</source>
@@ -11387,10 +11570,16 @@
     <translation>Keine</translation></message>
   <message><source>None was found, but the list may be incomplete.</source>
     <translation>Es wurde keine gefunden, aber die Liste ist möglicherweise unvollständig.</translation></message>
+  <message><source>None was found.</source>
+    <translation>Es wurde keine gefunden.</translation></message>
+  <message><source>None.</source>
+    <translation>Keine.</translation></message>
   <message><source>Note</source>
     <translation>Hinweis</translation></message>
   <message><source>Of the whole volume, including other files</source>
     <translation>Vom ganzen Volume, einschließlich anderer Dateien</translation></message>
+  <message><source>Offline</source>
+    <translation>Offline</translation></message>
   <message><source>Offline partitions</source>
     <translation>Offline-Partitionen</translation></message>
   <message><source>Online</source>
@@ -11489,6 +11678,8 @@
     <translation>Anfragezeit</translation></message>
   <message><source>Role</source>
     <translation>Rolle</translation></message>
+  <message><source>Samsa could not check which partitions would fail, because %1.</source>
+    <translation>Samsa konnte nicht prüfen, welche Partitionen ausfallen würden. Grund: %1.</translation></message>
   <message><source>Samsa keeps it, so it also limits this move. To use %1 instead, replace the throttle (--replace-throttle).</source>
     <translation>Samsa behält sie bei, daher begrenzt sie auch diese Verschiebung. Um stattdessen %1 zu verwenden, ersetzen Sie die Drosselung (--replace-throttle).</translation></message>
   <message><source>Samsa's throttle is still set. "samsa partition throttle --remove" removes it.</source>
@@ -11529,6 +11720,10 @@
     <translation>Größe</translation></message>
   <message><source>Some brokers stay more than %1 % from the mean. The remaining replicas are too large, would end up in fewer racks, or are not allowed to move.</source>
     <translation>Einige Broker weichen weiterhin um mehr als %1 % vom Mittelwert ab. Die übrigen Replikate sind zu groß, würden ein Rack verlieren oder dürfen nicht verschoben werden.</translation></message>
+  <message><source>Some groups could not commit offsets or rebalance.</source>
+    <translation>Einige Gruppen könnten weder Offsets committen noch ein Rebalancing durchführen.</translation></message>
+  <message><source>Some producers could not begin or end a transaction.</source>
+    <translation>Einige Producer könnten Transaktionen weder beginnen noch beenden.</translation></message>
   <message><source>Some sizes are not known, so the duration and the disk space needed cannot be estimated.</source>
     <translation>Einige Größen sind unbekannt, daher lassen sich Dauer und benötigter Speicherplatz nicht schätzen.</translation></message>
   <message numerus="yes"><source>Started %Ln move(s)</source>
@@ -11543,8 +11738,12 @@
     <translation>Verschieben stoppen: %1</translation></message>
   <message><source>Stop waiting after this many seconds, and exit with 3.</source>
     <translation>Nach so vielen Sekunden nicht weiter warten und mit 3 beenden.</translation></message>
+  <message><source>Stopping</source>
+    <translation>Stopp</translation></message>
   <message><source>Supported</source>
     <translation>Unterstützt</translation></message>
+  <message><source>The IDs of the brokers or controllers that would stop together.</source>
+    <translation>Die IDs der Broker oder Controller, die gemeinsam stoppen würden.</translation></message>
   <message><source>The IP address that the quota applies to.</source>
     <translation>Die IP-Adresse, für die die Quota gilt.</translation></message>
   <message><source>The Kafka release that matches the newest metadata.version the broker supports</source>
@@ -11573,6 +11772,8 @@
     <translation>Der Cluster nennt keine Broker</translation></message>
   <message><source>The cluster will forget broker %1.</source>
     <translation>Der Cluster vergisst Broker %1.</translation></message>
+  <message><source>The controller quorum would be lost, with %1 of its %2 voters left. No leader could be elected.</source>
+    <translation>Das Controller-Quorum ginge verloren, mit nur noch %1 von %2 Votern. Es könnte kein Leader gewählt werden.</translation></message>
   <message><source>The counts of leaders and replicas may be too low because %1.</source>
     <translation>Die Zahlen der Leader und Replikate können zu niedrig sein. Grund: %1.</translation></message>
   <message><source>The directory's path on the broker. The default is the other directory with the most free space.</source>
@@ -11679,6 +11880,8 @@
     <translation>Transaktions-ID</translation></message>
   <message><source>Type</source>
     <translation>Typ</translation></message>
+  <message><source>Unclean elections</source>
+    <translation>Wahlen nicht synchroner Leader</translation></message>
   <message><source>Under min ISR</source>
     <translation>Unter Min-ISR</translation></message>
   <message><source>Under-replicated</source>
@@ -11705,6 +11908,8 @@
     <translation>Broker austragen</translation></message>
   <message><source>Unregistered %1</source>
     <translation>%1 ausgetragen</translation></message>
+  <message><source>Until the new replicas have caught up, too few are in sync for min.insync.replicas, so producers with acks=all have to wait: %1.</source>
+    <translation>Bis die neuen Replikate aufgeholt haben, sind für min.insync.replicas zu wenige synchron, daher müssen Producer mit acks=all warten: %1.</translation></message>
   <message><source>Use it for a broker that is new or was drained.</source>
     <translation>Für einen Broker, der neu ist oder geleert wurde.</translation></message>
   <message><source>Users and client IDs take producer_byte_rate, consumer_byte_rate, request_percentage and controller_mutation_rate. IP addresses take connection_creation_rate.</source>
@@ -11713,6 +11918,10 @@
     <translation>Wert</translation></message>
   <message><source>Version</source>
     <translation>Version</translation></message>
+  <message><source>Voters</source>
+    <translation>Voter</translation></message>
+  <message><source>Voters left</source>
+    <translation>Verbleibende Voter</translation></message>
   <message><source>Wait until no partition is moving.</source>
     <translation>Warten, bis keine Partition mehr verschoben wird.</translation></message>
   <message><source>When the moves have ended, "samsa partition throttle --remove" removes Samsa's throttle.</source>
@@ -11939,6 +12148,8 @@
     <translation>möglicherweise hängend</translation></message>
   <message><source>producer %1</source>
     <translation>Producer %1</translation></message>
+  <message><source>rack %1</source>
+    <translation>Rack %1</translation></message>
   <message><source>read the reassignment file</source>
     <translation>Neuzuweisungsdatei lesen</translation></message>
   <message><source>read the throttle of broker %1</source>
@@ -11959,10 +12170,14 @@
     <translation>z. B. %1</translation></message>
   <message><source>the broker is down or does not exist</source>
     <translation>der Broker ist ausgefallen oder existiert nicht</translation></message>
+  <message><source>the brokers have no racks</source>
+    <translation>die Broker haben keine Racks</translation></message>
   <message><source>the brokers hold %1, and no replica that may move would even that out</source>
     <translation>die Broker halten %1, und kein verschiebbares Replikat würde das ausgleichen</translation></message>
   <message><source>the brokers hold %1, which is already within %2 % of the mean</source>
     <translation>die Broker halten %1, was bereits höchstens %2 % vom Mittelwert abweicht</translation></message>
+  <message><source>the cluster does not answer</source>
+    <translation>der Cluster antwortet nicht</translation></message>
   <message><source>the cluster has no quorum</source>
     <translation>der Cluster hat kein Quorum</translation></message>
   <message><source>the controller does not answer</source>
@@ -11977,14 +12192,20 @@
     <translation>die Verschiebungen sind schon beendet oder haben nie begonnen</translation></message>
   <message><source>the partition is listed twice</source>
     <translation>die Partition ist doppelt aufgeführt</translation></message>
+  <message><source>the partitions of %1 cannot be read</source>
+    <translation>die Partitionen von %1 können nicht gelesen werden</translation></message>
   <message><source>the quorum is lost</source>
     <translation>das Quorum ist verloren</translation></message>
+  <message><source>the racks of the controllers %1 are not known; add the IDs of those that would stop</source>
+    <translation>die Racks der Controller %1 sind nicht bekannt; ergänzen Sie die IDs derer, die stoppen würden</translation></message>
   <message><source>the replicas are already there</source>
     <translation>die Replikate sind bereits dort</translation></message>
   <message><source>the replication factor must be between 1 and %1, the number of brokers that are up</source>
     <translation>der Replikationsfaktor muss zwischen 1 und %1 liegen, der Zahl der laufenden Broker</translation></message>
   <message><source>the settings could not be read</source>
     <translation>die Einstellungen konnten nicht gelesen werden</translation></message>
+  <message><source>the settings of %1 cannot be read</source>
+    <translation>die Einstellungen von %1 können nicht gelesen werden</translation></message>
   <message><source>the stored goal is unknown</source>
     <translation>das gespeicherte Ziel ist unbekannt</translation></message>
   <message><source>there are several; choose one (--start-offset)</source>
@@ -11997,6 +12218,8 @@
     <translation>diese Partition gibt es nicht, oder diese Anmeldung sieht sie nicht</translation></message>
   <message><source>there is no such quota</source>
     <translation>diese Quota gibt es nicht</translation></message>
+  <message><source>there is no such rack; choose one of %1</source>
+    <translation>dieses Rack gibt es nicht; wählen Sie eines von %1</translation></message>
   <message><source>there is no topic %1, or this login cannot see it</source>
     <translation>das Topic %1 gibt es nicht, oder diese Anmeldung sieht es nicht</translation></message>
   <message><source>this cluster does not accept a throttle (%1)</source>
@@ -12474,8 +12697,6 @@
     <translation>%1 enthält Nachrichten, die Samsa nicht als Checkpoints lesen kann</translation></message>
   <message><source>%1 could not be asked (%2), so this relies on the checkpoints alone.</source>
     <translation>%1 konnte nicht abgefragt werden (%2), daher beruht dies allein auf den Checkpoints.</translation></message>
-  <message><source>%1 did not answer this (%2)</source>
-    <translation>%1 hat darauf nicht geantwortet (%2)</translation></message>
   <message><source>%1 did not answer, so this assumes that it has at least 3 brokers.</source>
     <translation>%1 hat nicht geantwortet, daher werden mindestens 3 Broker angenommen.</translation></message>
   <message><source>%1 has %2 brokers and min.insync.replicas=%3, so MirrorMaker cannot write while one of them is down.</source>
@@ -12488,8 +12709,6 @@
     <translation>%1 hat in diesen Topics keine eigenen Nachrichten, daher ist keine Spiegelung in Gegenrichtung nötig.</translation></message>
   <message><source>%1 is not copied, because its name is that of an internal topic. To copy it, change topics.exclude.</source>
     <translation>%1 wird nicht kopiert, weil sein Name der eines internen Topics ist. Um es zu kopieren, ändern Sie topics.exclude.</translation></message>
-  <message><source>%1 names no schema registry</source>
-    <translation>%1 nennt keine Schema Registry</translation></message>
   <message><source>%1 needs a token. Add the login callback handler and the settings that its Java clients use.</source>
     <translation>%1 braucht ein Token. Fügen Sie den Login-Callback-Handler und die Einstellungen hinzu, die seine Java-Clients verwenden.</translation></message>
   <message><source>%1 on the source</source>
@@ -12502,16 +12721,8 @@
     <translation>%1 kann danach auf %2 weitermachen.</translation></message>
   <message><source>%1 will continue on %2, after what it has read on the standby.</source>
     <translation>%1 macht auf %2 hinter dem weiter, was auf dem Standby-Cluster gelesen wurde.</translation></message>
-  <message><source>%1, version %2</source>
-    <translation>%1, Version %2</translation></message>
-  <message><source>(cluster)</source>
-    <translation>(Cluster)</translation></message>
-  <message><source>(default)</source>
-    <translation>(Standard)</translation></message>
   <message><source>A file for connect-mirror-maker.sh, or three connectors for Kafka Connect.</source>
     <translation>Eine Datei für connect-mirror-maker.sh oder drei Connectors für Kafka Connect.</translation></message>
-  <message><source>ACLs</source>
-    <translation>ACLs</translation></message>
   <message><source>After a failover</source>
     <translation>Nach einem Failover</translation></message>
   <message><source>Afterwards, start the group's consumers on %1, subscribed to %2.</source>
@@ -12528,12 +12739,6 @@
     <translation>Checkpoints</translation></message>
   <message><source>Committed here</source>
     <translation>Hier committet</translation></message>
-  <message><source>Compare only this part.</source>
-    <translation>Nur diesen Teil vergleichen.</translation></message>
-  <message><source>Compare topics of the same name, even if MirrorMaker gives copies a prefix.</source>
-    <translation>Gleichnamige Topics vergleichen, auch wenn MirrorMaker den Kopien ein Präfix gibt.</translation></message>
-  <message><source>Compare two clusters</source>
-    <translation>Zwei Cluster vergleichen</translation></message>
   <message><source>Configuration</source>
     <translation>Konfiguration</translation></message>
   <message><source>Copies do not inherit min.insync.replicas, and the default of %1 is 1. Raise it to 2, or losing one broker can lose copied messages.</source>
@@ -12550,8 +12755,6 @@
     <translation>Verzögerung</translation></message>
   <message><source>Direction</source>
     <translation>Richtung</translation></message>
-  <message><source>Each topic of %1 is compared with its copy, %2.</source>
-    <translation>Jedes Topic von %1 wird mit seiner Kopie %2 verglichen.</translation></message>
   <message><source>Fail back</source>
     <translation>Failback</translation></message>
   <message><source>Fail back %1 to %2</source>
@@ -12638,8 +12841,6 @@
     <translation>Setzt eine Gruppe hinter das, was sie auf dem Standby-Cluster in den Kopien der Topics dieses Clusters gelesen hat. Im Zweifel liest die Gruppe Nachrichten erneut.</translation></message>
   <message><source>Names of copies</source>
     <translation>Namen der Kopien</translation></message>
-  <message><source>Neither cluster names a schema registry, so no schemas were compared.</source>
-    <translation>Keiner der Cluster nennt eine Schema Registry, daher wurden keine Schemas verglichen.</translation></message>
   <message><source>Newest checkpoint</source>
     <translation>Neuester Checkpoint</translation></message>
   <message numerus="yes"><source>No change for %n partition(s).</source>
@@ -12648,8 +12849,6 @@
     <translation>Seit %2 ist kein Heartbeat von %1 eingetroffen. Entweder MirrorMaker oder %1 ist ausgefallen.</translation></message>
   <message><source>No offset sync leads back to %1, so the group reads there again what it has read on %2.</source>
     <translation>Kein Offset-Sync führt zu %1 zurück, daher liest die Gruppe dort erneut, was sie auf %2 gelesen hat.</translation></message>
-  <message><source>Not compared.</source>
-    <translation>Nicht verglichen.</translation></message>
   <message><source>On %1, it covers everything in the topics of these names.</source>
     <translation>Auf %1 umfasst die Zählung alles in den Topics dieses Namens.</translation></message>
   <message><source>On %1, it covers the messages that %2 lacks.</source>
@@ -12674,8 +12873,6 @@
     <translation>Samsa kennt möglicherweise nicht alle Kopien von %1. Prüfen Sie, ob der Plan jedes Topic abdeckt, das die Gruppe liest.</translation></message>
   <message><source>Samsa reaches %1 through a proxy or ssh. MirrorMaker needs a direct connection.</source>
     <translation>Samsa erreicht %1 über einen Proxy oder ssh. MirrorMaker braucht eine direkte Verbindung.</translation></message>
-  <message><source>Schemas</source>
-    <translation>Schemas</translation></message>
   <message><source>Seconds between checkpoints. New topics and groups are found within six times as long.</source>
     <translation>Sekunden zwischen Checkpoints. Neue Topics und Gruppen werden innerhalb der sechsfachen Zeit gefunden.</translation></message>
   <message numerus="yes"><source>Send home once what was written to %1. This also sends %n message(s) that %2 already has or has replaced: %3</source>
@@ -12686,16 +12883,12 @@
     <translation>Trennzeichen</translation></message>
   <message><source>Set the environment variable %1 to %2.</source>
     <translation>Setzen Sie die Umgebungsvariable %1 auf %2.</translation></message>
-  <message><source>Settings</source>
-    <translation>Einstellungen</translation></message>
   <message><source>Show a flow's delay, topics and groups</source>
     <translation>Verzögerung, Topics und Gruppen eines Flusses anzeigen</translation></message>
   <message><source>Show only this group.</source>
     <translation>Nur diese Gruppe anzeigen.</translation></message>
   <message><source>Show the way home after a failover</source>
     <translation>Rückweg nach einem Failover anzeigen</translation></message>
-  <message><source>Shows differences in topics, their settings, ACLs and the newest schemas. It exits with 3 if there are any, or if a part could not be compared.</source>
-    <translation>Zeigt Unterschiede bei Topics, ihren Einstellungen, ACLs und den neuesten Schemas. Endet mit 3, wenn es welche gibt oder ein Teil nicht verglichen werden konnte.</translation></message>
   <message><source>Shows the flows into and out of this cluster. A flow's delay is known only on its target.</source>
     <translation>Zeigt die Flüsse in diesen Cluster und aus ihm heraus. Die Verzögerung eines Flusses ist nur auf seinem Ziel bekannt.</translation></message>
   <message><source>Source</source>
@@ -12748,10 +12941,6 @@
     <translation>Die Offset-Syncs in %1 konnten nicht gelesen werden: %2</translation></message>
   <message><source>The other cluster's saved connection or local cluster, to find the topics that are missing on the target.</source>
     <translation>Die gespeicherte Verbindung oder der lokale Cluster der Gegenseite, um die Topics zu finden, die auf dem Ziel fehlen.</translation></message>
-  <message><source>The other saved connection or local cluster.</source>
-    <translation>Die andere gespeicherte Verbindung oder der andere lokale Cluster.</translation></message>
-  <message><source>The other topics of %1 are left out.</source>
-    <translation>Die anderen Topics von %1 werden ausgelassen.</translation></message>
   <message><source>The reverse mirror exists. Check that it has caught up: %1</source>
     <translation>Die Rückspiegelung existiert. Prüfen Sie, ob sie aufgeholt hat: %1</translation></message>
   <message><source>The saved connection or local cluster to copy from.</source>
@@ -12810,16 +12999,12 @@
     <translation>ein Alias hat bis zu 64 Buchstaben, Ziffern, Bindestriche und Unterstriche und enthält das Trennzeichen nicht</translation></message>
   <message><source>as on the source</source>
     <translation>wie auf der Quelle</translation></message>
-  <message><source>authorizer</source>
-    <translation>Authorizer</translation></message>
   <message><source>behind</source>
     <translation>im Rückstand</translation></message>
   <message><source>choose a mirror</source>
     <translation>Spiegelung wählen</translation></message>
   <message><source>choose between 1 and 86400 seconds</source>
     <translation>wählen Sie 1 bis 86400 Sekunden</translation></message>
-  <message><source>compatibility</source>
-    <translation>Kompatibilität</translation></message>
   <message><source>copied</source>
     <translation>kopiert</translation></message>
   <message><source>copying</source>
@@ -12854,10 +13039,6 @@
     <translation>geben Sie die Gruppe an</translation></message>
   <message><source>name the other cluster by one of these aliases: %1</source>
     <translation>nennen Sie den anderen Cluster mit einem dieser Aliase: %1</translation></message>
-  <message><source>newest schema</source>
-    <translation>neuestes Schema</translation></message>
-  <message><source>newest version</source>
-    <translation>neueste Version</translation></message>
   <message><source>no checkpoint</source>
     <translation>kein Checkpoint</translation></message>
   <message><source>no heartbeat has arrived since %1</source>
@@ -12872,12 +13053,6 @@
     <translation>nicht alle älteren Nachrichten wurden verglichen</translation></message>
   <message><source>not every offset is a message</source>
     <translation>nicht jeder Offset ist eine Nachricht</translation></message>
-  <message><source>off</source>
-    <translation>aus</translation></message>
-  <message><source>on</source>
-    <translation>an</translation></message>
-  <message><source>on %1, %2</source>
-    <translation>auf %1: %2</translation></message>
   <message><source>only on the target</source>
     <translation>nur auf dem Ziel</translation></message>
   <message><source>only the last %1 checkpoints were read</source>
@@ -12886,24 +13061,14 @@
     <translation>den anderen Cluster öffnen</translation></message>
   <message><source>outbound</source>
     <translation>ausgehend</translation></message>
-  <message><source>partitions</source>
-    <translation>Partitionen</translation></message>
-  <message><source>present</source>
-    <translation>vorhanden</translation></message>
   <message><source>read %1</source>
     <translation>%1 lesen</translation></message>
   <message><source>read the checkpoints</source>
     <translation>Checkpoints lesen</translation></message>
-  <message><source>replicas</source>
-    <translation>Replikate</translation></message>
   <message><source>same name</source>
     <translation>gleicher Name</translation></message>
-  <message><source>schema ID</source>
-    <translation>Schema-ID</translation></message>
   <message><source>silent</source>
     <translation>still</translation></message>
-  <message><source>subject</source>
-    <translation>Subject</translation></message>
   <message><source>the JAAS login for %1</source>
     <translation>die JAAS-Anmeldung für %1</translation></message>
   <message><source>the checkpoint does not fit</source>
@@ -12922,14 +13087,10 @@
     <translation>das Passwort für %1, mit einem Backslash vor jedem Anführungszeichen und Backslash darin</translation></message>
   <message><source>the path of one PEM file with the client's unencrypted PKCS #8 key and its certificate for %1</source>
     <translation>den Pfad einer PEM-Datei mit dem unverschlüsselten PKCS-#8-Schlüssel des Clients und seinem Zertifikat für %1</translation></message>
-  <message><source>the registry of %1 does not list all subjects</source>
-    <translation>die Registry von %1 listet nicht alle Subjects auf</translation></message>
   <message><source>the source only shows what was copied recently</source>
     <translation>die Quelle zeigt nur, was kürzlich kopiert wurde</translation></message>
   <message><source>the two clusters need different aliases</source>
     <translation>die beiden Cluster brauchen verschiedene Aliase</translation></message>
-  <message><source>the value of %1 is hidden</source>
-    <translation>der Wert von %1 ist verborgen</translation></message>
   <message><source>there is no topic %1 on this cluster</source>
     <translation>auf diesem Cluster gibt es kein Topic %1</translation></message>
   <message><source>this cluster</source>
@@ -12938,8 +13099,6 @@
     <translation>dieser Cluster hat für die Gruppe in keinem vorhandenen Topic einen Checkpoint von %1; prüfen Sie den Namen, oder nennen Sie die Topics, die die Gruppe liest, damit sie an deren Anfang beginnt</translation></message>
   <message><source>this is the same cluster as %1; name the other one</source>
     <translation>dies ist derselbe Cluster wie %1; nennen Sie den anderen</translation></message>
-  <message><source>topic</source>
-    <translation>Topic</translation></message>
   <message><source>unknown</source>
     <translation>unbekannt</translation></message>
   <message><source>use only dots, dashes and underscores</source>
@@ -14382,30 +14541,6 @@
 </context>
 <context>
   <name>QueryText</name>
-  <message><source>Beyond retention</source>
-    <translation>Jenseits der Retention</translation></message>
-  <message><source>Compactable now</source>
-    <translation>Jetzt kompaktierbar</translation></message>
-  <message><source>Compacted in the end</source>
-    <translation>Am Ende entfernt</translation></message>
-  <message><source>Freed by compaction</source>
-    <translation>Frei durch Compaction</translation></message>
-  <message><source>Freed by retention</source>
-    <translation>Frei durch Retention</translation></message>
-  <message><source>Keys</source>
-    <translation>Keys</translation></message>
-  <message><source>Messages</source>
-    <translation>Nachrichten</translation></message>
-  <message><source>Next compaction</source>
-    <translation>Nächste Compaction</translation></message>
-  <message><source>Next deletion</source>
-    <translation>Nächste Löschung</translation></message>
-  <message><source>Partition</source>
-    <translation>Partition</translation></message>
-  <message><source>Size</source>
-    <translation>Größe</translation></message>
-  <message><source>Tombstones</source>
-    <translation>Tombstones</translation></message>
   <message><source>What cleanup removes</source>
     <translation>Was die Bereinigung entfernt</translation></message>
   <message><source>some messages could not be read (%1)</source>
@@ -16545,6 +16680,19 @@
     <translation>seine Verbindung wurde entfernt</translation></message>
 </context>
 <context>
+  <name>Report</name>
+  <message><source>%1 (%2)</source>
+    <translation>%1 (%2)</translation></message>
+  <message><source>%1 (unknown)</source>
+    <translation>%1 (unbekannt)</translation></message>
+  <message><source>%1: no values are known for this period.</source>
+    <translation>%1: Für diesen Zeitraum sind keine Werte bekannt.</translation></message>
+  <message><source>Samsa read the cluster %1 on %2. All times are in %3.</source>
+    <translation>Samsa hat den Cluster %1 am %2 gelesen. Alle Zeiten sind in %3 angegeben.</translation></message>
+  <message><source>en</source><comment>The code of this translation's language, such as de or zh-CN</comment>
+    <translation>de</translation></message>
+</context>
+<context>
   <name>ResendBody</name>
   <message><source>%1 message was sent to %2 again.</source>
     <translation>%1 Nachricht wurde erneut an %2 gesendet.</translation></message>
@@ -16562,9 +16710,634 @@
     <translation>Ihre Ergebnisse sind unbekannt. %1</translation></message>
 </context>
 <context>
+  <name>Review</name>
+  <message><source>%1 (%2) has had no message for %3 days, and %4.</source>
+    <translation>%1 (%2) hat seit %3 Tagen keine Nachricht erhalten, und %4.</translation></message>
+  <message><source>%1 (in part)</source>
+    <translation>%1 (teilweise)</translation></message>
+  <message><source>%1 brokers never compact, because their log cleaners are off.</source>
+    <translation>%1 Broker führen nie eine Compaction aus, weil ihre Log Cleaner ausgeschaltet sind.</translation></message>
+  <message><source>%1 can lose confirmed writes: min.insync.replicas is 1.</source>
+    <translation>Bei %1 können bestätigte Nachrichten verloren gehen: min.insync.replicas ist 1.</translation></message>
+  <message><source>%1 can lose confirmed writes: the brokers allow unclean leader elections.</source>
+    <translation>Bei %1 können bestätigte Nachrichten verloren gehen: Die Broker erlauben die Wahl nicht synchroner Leader.</translation></message>
+  <message><source>%1 can lose confirmed writes: the brokers' min.insync.replicas is 1.</source>
+    <translation>Bei %1 können bestätigte Nachrichten verloren gehen: min.insync.replicas der Broker ist 1.</translation></message>
+  <message><source>%1 can lose confirmed writes: unclean leader election is on.</source>
+    <translation>Bei %1 können bestätigte Nachrichten verloren gehen: Die Wahl nicht synchroner Leader ist eingeschaltet.</translation></message>
+  <message><source>%1 could not be read (%2)</source>
+    <translation>Samsa konnte %1 nicht lesen (%2)</translation></message>
+  <message><source>%1 grows without limit.</source>
+    <translation>%1 wächst unbegrenzt.</translation></message>
+  <message><source>%1 has %2.</source>
+    <translation>%1 hat %2.</translation></message>
+  <message><source>%1 has ACLs, but %2.</source>
+    <translation>%1 hat ACLs, aber %2.</translation></message>
+  <message><source>%1 has ACLs, but no login.</source>
+    <translation>%1 hat ACLs, aber keine Anmeldung.</translation></message>
+  <message><source>%1 has lost its place in %2, so it may skip the remaining messages when it starts.</source>
+    <translation>%1 hat die Position in %2 verloren und überspringt daher beim Start möglicherweise die verbliebenen Nachrichten.</translation></message>
+  <message><source>%1 has no members, and has read nothing from the last %2.</source>
+    <translation>%1 hat keine Mitglieder und hat keine Nachricht der letzten %2 gelesen.</translation></message>
+  <message><source>%1 has only one replica.</source>
+    <translation>%1 hat nur ein Replikat.</translation></message>
+  <message><source>%1 has unread messages in %2 that are past the retention limit.</source>
+    <translation>%1 hat in %2 ungelesene Nachrichten, die die Retention-Grenze überschritten haben.</translation></message>
+  <message><source>%1 has unread messages in %2 that reach the retention limit %3.</source>
+    <translation>%1 hat in %2 ungelesene Nachrichten, die %3 die Retention-Grenze erreichen.</translation></message>
+  <message><source>%1 have only one replica.</source>
+    <translation>%1 haben nur ein Replikat.</translation></message>
+  <message><source>%1 is hardly ever compacted, because %2 is %3.</source>
+    <translation>Bei %1 läuft die Compaction fast nie, weil %2 auf %3 steht.</translation></message>
+  <message><source>%1 is so far behind in %2 that retention.bytes is about to delete unread messages.</source>
+    <translation>%1 ist in %2 so weit im Rückstand, dass retention.bytes bald ungelesene Nachrichten löscht.</translation></message>
+  <message><source>%1 on %2</source>
+    <translation>%1 auf %2</translation></message>
+  <message><source>%1 topics are hardly ever compacted, because of %2.</source>
+    <translation>Bei %1 Topics läuft die Compaction wegen %2 fast nie.</translation></message>
+  <message numerus="yes"><source>%1, and %n more wide right(s)</source>
+    <translation><numerusform>%1 und %n weiteres weitreichendes Recht</numerusform><numerusform>%1 und %n weitere weitreichende Rechte</numerusform></translation></message>
+  <message><source>%1, because %2</source>
+    <translation>%1 (Grund: %2)</translation></message>
+  <message><source>%1: %2</source>
+    <translation>%1: %2</translation></message>
+  <message numerus="yes"><source>%Ln group(s) have no members, and have read nothing from the last %1.</source>
+    <translation><numerusform>%Ln Gruppe hat keine Mitglieder und hat keine Nachricht der letzten %1 gelesen.</numerusform><numerusform>%Ln Gruppen haben keine Mitglieder und haben keine Nachricht der letzten %1 gelesen.</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln other topic(s)</source>
+    <translation><numerusform>%Ln weiteres Topic</numerusform><numerusform>%Ln weitere Topics</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln topic(s)</source>
+    <translation><numerusform>%Ln Topic</numerusform><numerusform>%Ln Topics</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln topic(s) (%1) have had no message for %2 days, and %3.</source>
+    <translation><numerusform>%Ln Topic (%1) hat seit %2 Tagen keine Nachricht erhalten, und %3.</numerusform><numerusform>%Ln Topics (%1) haben seit %2 Tagen keine Nachricht erhalten, und %3.</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln topic(s) grow without limit.</source>
+    <translation><numerusform>%Ln Topic wächst unbegrenzt.</numerusform><numerusform>%Ln Topics wachsen unbegrenzt.</numerusform></translation></message>
+  <message numerus="yes"><source>%n ACL(s) can match no client, so nobody gains access.</source>
+    <translation><numerusform>%n ACL kann auf keinen Client passen, daher erhält niemand Zugriff.</numerusform><numerusform>%n ACLs können auf keinen Client passen, daher erhält niemand Zugriff.</numerusform></translation></message>
+  <message numerus="yes"><source>%n denial(s) can match no client, so nobody is refused.</source>
+    <translation><numerusform>%n Verbot kann auf keinen Client passen, daher wird niemand abgewiesen.</numerusform><numerusform>%n Verbote können auf keinen Client passen, daher wird niemand abgewiesen.</numerusform></translation></message>
+  <message numerus="yes"><source>%n other check(s)</source>
+    <translation><numerusform>%n weiterer Prüfpunkt</numerusform><numerusform>%n weitere Prüfpunkte</numerusform></translation></message>
+  <message numerus="yes"><source>%n topic(s) have ACLs, but do not exist.</source>
+    <translation><numerusform>%n Topic hat ACLs, existiert aber nicht.</numerusform><numerusform>%n Topics haben ACLs, existieren aber nicht.</numerusform></translation></message>
+  <message><source>A day</source>
+    <translation>Pro Tag</translation></message>
+  <message><source>A new topic with such a name would be open to these principals.</source>
+    <translation>Ein neues Topic mit einem solchen Namen stünde diesen Principals offen.</translation></message>
+  <message><source>A partition is offline while its broker is stopped, and lost with that broker's disk.</source>
+    <translation>Eine Partition ist offline, solange ihr Broker gestoppt ist, und geht mit dessen Datenträger verloren.</translation></message>
+  <message><source>A sample of the newest messages shrinks by more than half with zstd.</source>
+    <translation>Eine Stichprobe der neuesten Nachrichten schrumpft mit zstd um mehr als die Hälfte.</translation></message>
+  <message><source>ACL</source>
+    <translation>ACL</translation></message>
+  <message><source>ACLs of missing topics</source>
+    <translation>ACLs fehlender Topics</translation></message>
+  <message><source>ACLs of missing users</source>
+    <translation>ACLs fehlender Benutzer</translation></message>
+  <message><source>ACLs that match nobody</source>
+    <translation>ACLs, die auf niemanden passen</translation></message>
+  <message><source>About %1 of one partition are unread, and retention.bytes is %2.</source>
+    <translation>Etwa %1 einer Partition sind ungelesen, und retention.bytes ist %2.</translation></message>
+  <message><source>Accept</source>
+    <translation>Akzeptieren</translation></message>
+  <message><source>Accept a finding of the last review</source>
+    <translation>Einen Befund der letzten Prüfung akzeptieren</translation></message>
+  <message><source>Accept or reopen a finding</source>
+    <translation>Einen Befund akzeptieren oder wieder öffnen</translation></message>
+  <message><source>Accept the finding %1</source>
+    <translation>Befund %1 akzeptieren</translation></message>
+  <message><source>Accepted findings</source>
+    <translation>Akzeptierte Befunde</translation></message>
+  <message><source>Accepted for</source>
+    <translation>Begründung</translation></message>
+  <message><source>Accepted on %1: %2</source>
+    <translation>Akzeptiert am %1: %2</translation></message>
+  <message><source>Accepted the finding %1</source>
+    <translation>Befund %1 akzeptiert</translation></message>
+  <message><source>Access</source>
+    <translation>Zugriff</translation></message>
+  <message><source>Add a replica once three brokers are up.</source>
+    <translation>Fügen Sie ein Replikat hinzu, sobald drei Broker laufen.</translation></message>
+  <message><source>Add replicas</source>
+    <translation>Replikate hinzufügen</translation></message>
+  <message><source>Add replicas once every partition has a leader and none is moving.</source>
+    <translation>Fügen Sie Replikate hinzu, sobald jede Partition einen Leader hat und keine verschoben wird.</translation></message>
+  <message><source>After</source>
+    <translation>Nachher</translation></message>
+  <message><source>After the fix</source>
+    <translation>Nach der Behebung</translation></message>
+  <message><source>All findings are accepted.</source>
+    <translation>Alle Befunde sind akzeptiert.</translation></message>
+  <message><source>All replicas</source>
+    <translation>Alle Replikate</translation></message>
+  <message><source>An abandoned group shows as lag, and makes its topics look read.</source>
+    <translation>Eine verlassene Gruppe erscheint als Lag und lässt ihre Topics gelesen aussehen.</translation></message>
+  <message><source>Availability</source>
+    <translation>Verfügbarkeit</translation></message>
+  <message><source>Blocked</source>
+    <translation>Blockiert</translation></message>
+  <message><source>Broker</source>
+    <translation>Broker</translation></message>
+  <message><source>Broker %1</source>
+    <translation>Broker %1</translation></message>
+  <message><source>Broker %1 holds %2, and broker %3 only %4.</source>
+    <translation>Broker %1 speichert %2, Broker %3 nur %4.</translation></message>
+  <message><source>Broker %1 is down or behind.</source>
+    <translation>Broker %1 ist ausgefallen oder im Rückstand.</translation></message>
+  <message><source>Broker %1 never compacts, because its log cleaner is off.</source>
+    <translation>Broker %1 führt nie eine Compaction aus, weil sein Log Cleaner ausgeschaltet ist.</translation></message>
+  <message numerus="yes"><source>Broker %1's disk is full in %2, and %Ln other disk(s) within a month.</source>
+    <translation><numerusform>Der Datenträger von Broker %1 ist in %2 voll, %Ln weiterer innerhalb eines Monats.</numerusform><numerusform>Der Datenträger von Broker %1 ist in %2 voll, %Ln weitere innerhalb eines Monats.</numerusform></translation></message>
+  <message><source>Broker %1's disk is full in %2.</source>
+    <translation>Der Datenträger von Broker %1 ist in %2 voll.</translation></message>
+  <message><source>Change settings</source>
+    <translation>Einstellungen ändern</translation></message>
+  <message><source>Command</source>
+    <translation>Befehl</translation></message>
+  <message><source>Compacted topics keep every old value there.</source>
+    <translation>Topics mit Compaction behalten dort jeden alten Wert.</translation></message>
+  <message><source>Compress</source>
+    <translation>Komprimieren</translation></message>
+  <message><source>Compressed</source>
+    <translation>Komprimiert</translation></message>
+  <message><source>Compressing %1 would save %2.</source>
+    <translation>Die Komprimierung von %1 würde %2 sparen.</translation></message>
+  <message numerus="yes"><source>Compressing %Ln topic(s) would save %1.</source>
+    <translation><numerusform>Die Komprimierung von %Ln Topic würde %1 sparen.</numerusform><numerusform>Die Komprimierung von %Ln Topics würde %1 sparen.</numerusform></translation></message>
+  <message><source>Consumers</source>
+    <translation>Consumer</translation></message>
+  <message numerus="yes"><source>Correct %n denial(s). The clients that they were meant for are then refused.</source>
+    <translation><numerusform>Korrigieren Sie %n Verbot. Die Clients, für die es gedacht war, werden dann abgewiesen.</numerusform><numerusform>Korrigieren Sie %n Verbote. Die Clients, für die sie gedacht waren, werden dann abgewiesen.</numerusform></translation></message>
+  <message><source>Correct ACLs</source>
+    <translation>ACLs korrigieren</translation></message>
+  <message numerus="yes"><source>Delete %Ln topic(s), unless a consumer without a group needs the messages.</source>
+    <translation><numerusform>Löschen Sie %Ln Topic, sofern kein Consumer ohne Gruppe die Nachrichten braucht.</numerusform><numerusform>Löschen Sie %Ln Topics, sofern kein Consumer ohne Gruppe die Nachrichten braucht.</numerusform></translation></message>
+  <message numerus="yes"><source>Delete %n ACL(s).</source>
+    <translation><numerusform>Löschen Sie %n ACL.</numerusform><numerusform>Löschen Sie %n ACLs.</numerusform></translation></message>
+  <message><source>Delete ACLs</source>
+    <translation>ACLs löschen</translation></message>
+  <message><source>Delete group</source>
+    <translation>Gruppe löschen</translation></message>
+  <message><source>Delete groups</source>
+    <translation>Gruppen löschen</translation></message>
+  <message><source>Delete the group.</source>
+    <translation>Löschen Sie die Gruppe.</translation></message>
+  <message><source>Delete the groups.</source>
+    <translation>Löschen Sie die Gruppen.</translation></message>
+  <message><source>Delete the wide ACLs. No group relies on them, and no topic that was written in the last day is left without a writer.</source>
+    <translation>Löschen Sie die weitreichenden ACLs. Keine Gruppe ist auf sie angewiesen, und kein Topic, in das in den letzten 24 Stunden geschrieben wurde, bleibt ohne Schreibberechtigten.</translation></message>
+  <message><source>Delete topic</source>
+    <translation>Topic löschen</translation></message>
+  <message><source>Delete topics</source>
+    <translation>Topics löschen</translation></message>
+  <message><source>Deleting would free %1 on all replicas.</source>
+    <translation>Das Löschen würde auf allen Replikaten zusammen %1 freigeben.</translation></message>
+  <message><source>Disks</source>
+    <translation>Datenträger</translation></message>
+  <message><source>Enlarge the disk, add brokers, or keep less of what grows.</source>
+    <translation>Vergrößern Sie den Datenträger, fügen Sie Broker hinzu, oder bewahren Sie von den wachsenden Topics weniger auf.</translation></message>
+  <message><source>Every user has %1.</source>
+    <translation>Jeder Benutzer hat %1.</translation></message>
+  <message><source>Every user may read, write and delete %1.</source>
+    <translation>Jeder Benutzer darf %1 lesen, beschreiben und löschen.</translation></message>
+  <message><source>Evidence</source>
+    <translation>Belege</translation></message>
+  <message><source>Extend retention</source>
+    <translation>Retention verlängern</translation></message>
+  <message><source>Finding</source>
+    <translation>Befund</translation></message>
+  <message><source>Findings</source>
+    <translation>Befunde</translation></message>
+  <message><source>Fix</source>
+    <translation>Behebung</translation></message>
+  <message><source>Fix a finding</source>
+    <translation>Einen Befund beheben</translation></message>
+  <message><source>Found</source>
+    <translation>Gefunden</translation></message>
+  <message><source>Give %1 %2 replicas, and let writes go on without one of them.</source>
+    <translation>Erhöhen Sie die Zahl der Replikate von %1 auf %2, und erlauben Sie das Schreiben auch dann, wenn eines fehlt.</translation></message>
+  <message><source>Give %1 %2 replicas.</source>
+    <translation>Erhöhen Sie die Zahl der Replikate von %1 auf %2.</translation></message>
+  <message><source>Give each client its ACLs, and then turn off allow.everyone.if.no.acl.found.</source>
+    <translation>Geben Sie jedem Client seine ACLs, und schalten Sie dann allow.everyone.if.no.acl.found aus.</translation></message>
+  <message><source>Give each client the ACLs for its own topics, and then delete the wide ones. Kafka does not say which clients rely on them.</source>
+    <translation>Geben Sie jedem Client die ACLs für seine eigenen Topics, und löschen Sie dann die weitreichenden. Kafka meldet nicht, welche Clients auf sie angewiesen sind.</translation></message>
+  <message><source>Group</source>
+    <translation>Gruppe</translation></message>
+  <message><source>ID</source>
+    <translation>ID</translation></message>
+  <message><source>If the in-sync replicas fail, one that lags becomes the leader, and what it lacks is lost.</source>
+    <translation>Fallen die synchronen Replikate aus, wird ein zurückliegendes zum Leader, und was ihm fehlt, geht verloren.</translation></message>
+  <message numerus="yes"><source>In %Ln topic(s), one partition holds far more than the others.</source>
+    <translation><numerusform>In %Ln Topic enthält eine Partition weit mehr als die anderen.</numerusform><numerusform>In %Ln Topics enthält eine Partition weit mehr als die anderen.</numerusform></translation></message>
+  <message><source>It gains %1 a day, and has %2 left.</source>
+    <translation>Pro Tag kommen %1 hinzu, und %2 sind noch frei.</translation></message>
+  <message><source>It is one of %1 severe findings.</source>
+    <translation>Das ist einer von %1 schweren Befunden.</translation></message>
+  <message><source>It opens again when it becomes more severe, or touches something new.</source>
+    <translation>Der Befund wird wieder geöffnet, wenn er schwerer wird oder etwas Neues betrifft.</translation></message>
+  <message><source>Its next message is %1 old, and retention.ms is %2.</source>
+    <translation>Ihre nächste Nachricht ist %1 alt, und retention.ms ist %2.</translation></message>
+  <message><source>Its next message is at least %1 old, and retention.ms is %2.</source>
+    <translation>Ihre nächste Nachricht ist mindestens %1 alt, und retention.ms ist %2.</translation></message>
+  <message><source>Kafka does not tell about consumers without a group</source>
+    <translation>Kafka meldet keine Consumer ohne Gruppe</translation></message>
+  <message><source>Kafka stores such an ACL without complaint, and never applies it.</source>
+    <translation>Kafka speichert eine solche ACL anstandslos, wendet sie aber nie an.</translation></message>
+  <message><source>Keep %1 at its present size, so that new messages push out the oldest.</source>
+    <translation>Halten Sie %1 auf der jetzigen Größe, sodass neue Nachrichten die ältesten verdrängen.</translation></message>
+  <message numerus="yes"><source>Keep %Ln topic(s) at their present size, so that new messages push out the oldest.</source>
+    <translation><numerusform>Halten Sie %Ln Topic auf der jetzigen Größe, sodass neue Nachrichten die ältesten verdrängen.</numerusform><numerusform>Halten Sie %Ln Topics auf der jetzigen Größe, sodass neue Nachrichten die ältesten verdrängen.</numerusform></translation></message>
+  <message><source>Keep the messages longer, and let the group continue at the oldest one.</source>
+    <translation>Bewahren Sie die Nachrichten länger auf, und lassen Sie die Gruppe bei der ältesten fortfahren.</translation></message>
+  <message><source>Keep the messages longer, so that the group can catch up.</source>
+    <translation>Bewahren Sie die Nachrichten länger auf, damit die Gruppe aufholen kann.</translation></message>
+  <message><source>Kind</source>
+    <translation>Art</translation></message>
+  <message><source>Last active</source>
+    <translation>Zuletzt aktiv</translation></message>
+  <message><source>Last write</source>
+    <translation>Zuletzt geschrieben</translation></message>
+  <message><source>Let the brokers compress new messages with zstd, which every consumer must support.</source>
+    <translation>Lassen Sie die Broker neue Nachrichten mit zstd komprimieren. Jeder Consumer muss es unterstützen.</translation></message>
+  <message><source>Let the group continue at the oldest message that is left.</source>
+    <translation>Lassen Sie die Gruppe bei der ältesten verbliebenen Nachricht fortfahren.</translation></message>
+  <message><source>Limit each partition to at least twice its present size. Nothing is deleted now.</source>
+    <translation>Begrenzen Sie jede Partition auf mindestens das Doppelte ihrer jetzigen Größe. Jetzt wird nichts gelöscht.</translation></message>
+  <message><source>Limit the size</source>
+    <translation>Größe begrenzen</translation></message>
+  <message><source>Lists the trouble that has not happened yet, worst first, and changes nothing. It exits with 3 if a severe finding is not accepted.</source>
+    <translation>Listet die Probleme auf, die noch nicht eingetreten sind, die schwersten zuerst, und ändert nichts. Der Befehl endet mit 3, wenn ein schwerer Befund nicht akzeptiert ist.</translation></message>
+  <message><source>Loses quorum</source>
+    <translation>Verliert Quorum</translation></message>
+  <message><source>Lost</source>
+    <translation>Verloren</translation></message>
+  <message><source>Min ISR</source>
+    <translation>Min-ISR</translation></message>
+  <message><source>Minor</source>
+    <translation>Gering</translation></message>
+  <message><source>Moderate</source>
+    <translation>Mittel</translation></message>
+  <message numerus="yes"><source>Move %Ln partition(s) (%1) to brokers that hold less.</source>
+    <translation><numerusform>Verschieben Sie %Ln Partition (%1) auf weniger belegte Broker.</numerusform><numerusform>Verschieben Sie %Ln Partitionen (%1) auf weniger belegte Broker.</numerusform></translation></message>
+  <message><source>Move partitions</source>
+    <translation>Partitionen verschieben</translation></message>
+  <message><source>Name</source>
+    <translation>Name</translation></message>
+  <message><source>Narrow access</source>
+    <translation>Zugriff einschränken</translation></message>
+  <message><source>Needs brokers</source>
+    <translation>Braucht Broker</translation></message>
+  <message><source>Neither retention nor compaction removes any message.</source>
+    <translation>Weder Retention noch Compaction entfernt Nachrichten.</translation></message>
+  <message><source>No other finding is severe.</source>
+    <translation>Kein anderer Befund ist schwer.</translation></message>
+  <message><source>No risks were found in what could be checked.</source>
+    <translation>Soweit geprüft werden konnte, wurden keine Risiken gefunden.</translation></message>
+  <message><source>No risks were found.</source>
+    <translation>Es wurden keine Risiken gefunden.</translation></message>
+  <message><source>No running group relies on them, but a producer with another kind of login could.</source>
+    <translation>Keine laufende Gruppe ist auf sie angewiesen, möglicherweise aber ein Producer mit einer anderen Art der Anmeldung.</translation></message>
+  <message><source>Not checked</source>
+    <translation>Nicht geprüft</translation></message>
+  <message><source>Not checked: %1.</source>
+    <translation>Nicht geprüft: %1.</translation></message>
+  <message><source>Nothing could be checked.</source>
+    <translation>Nichts konnte geprüft werden.</translation></message>
+  <message><source>Nothing severe was found in what could be checked.</source>
+    <translation>Soweit geprüft werden konnte, wurde nichts Schwerwiegendes gefunden.</translation></message>
+  <message><source>Nothing severe was found.</source>
+    <translation>Es wurde nichts Schwerwiegendes gefunden.</translation></message>
+  <message><source>Now</source>
+    <translation>Jetzt</translation></message>
+  <message><source>Of retention</source>
+    <translation>Anteil an Retention</translation></message>
+  <message><source>Offline</source>
+    <translation>Offline</translation></message>
+  <message><source>On all replicas</source>
+    <translation>Auf allen Replikaten</translation></message>
+  <message><source>One leaked login would expose every topic, including future ones.</source>
+    <translation>Eine einzige kompromittierte Anmeldung würde jedes Topic offenlegen, auch künftige.</translation></message>
+  <message><source>One mistake or leaked login could harm data that belongs to others.</source>
+    <translation>Ein einziger Fehler oder eine kompromittierte Anmeldung könnte fremde Daten schädigen.</translation></message>
+  <message><source>One partition holds %1 of %2.</source>
+    <translation>Eine Partition enthält %1 von %2.</translation></message>
+  <message><source>One partition is at least four times as large as the others on average.</source>
+    <translation>Eine Partition ist mindestens viermal so groß wie die anderen im Durchschnitt.</translation></message>
+  <message><source>One severe risk was found.</source>
+    <translation>Ein schweres Risiko wurde gefunden.</translation></message>
+  <message><source>Only the producers can fix this. Let them use keys that spread better, or none.</source>
+    <translation>Nur die Producer können das beheben. Lassen Sie sie Keys verwenden, die sich besser verteilen, oder gar keine.</translation></message>
+  <message><source>Partition</source>
+    <translation>Partition</translation></message>
+  <message><source>Rack</source>
+    <translation>Rack</translation></message>
+  <message><source>Reason</source>
+    <translation>Grund</translation></message>
+  <message><source>Reopen</source>
+    <translation>Wieder öffnen</translation></message>
+  <message><source>Reopen the finding %1</source>
+    <translation>Befund %1 wieder öffnen</translation></message>
+  <message><source>Reopened the finding %1</source>
+    <translation>Befund %1 wieder geöffnet</translation></message>
+  <message><source>Replace each denial with one that Kafka can match, as its reason says.</source>
+    <translation>Ersetzen Sie jedes Verbot durch eines, das Kafka anwenden kann, wie es der jeweilige Grund beschreibt.</translation></message>
+  <message numerus="yes"><source>Replace the wide ACLs with %n narrower one(s), for what groups read and what was written in the last day.</source>
+    <translation><numerusform>Ersetzen Sie die weitreichenden ACLs durch %n engere für das, was Gruppen lesen und was in den letzten 24 Stunden geschrieben wurde.</numerusform><numerusform>Ersetzen Sie die weitreichenden ACLs durch %n engere für das, was Gruppen lesen und was in den letzten 24 Stunden geschrieben wurde.</numerusform></translation></message>
+  <message><source>Replicas</source>
+    <translation>Replikate</translation></message>
+  <message><source>Reset offsets</source>
+    <translation>Offsets zurücksetzen</translation></message>
+  <message><source>Review a cluster</source>
+    <translation>Einen Cluster auf Risiken prüfen</translation></message>
+  <message><source>Review of risks</source>
+    <translation>Risikoprüfung</translation></message>
+  <message><source>Reviews the cluster again, and makes one plan for all that the finding touches.</source>
+    <translation>Prüft den Cluster erneut und erstellt einen einzigen Plan für alles, was der Befund betrifft.</translation></message>
+  <message><source>Run three controllers.</source>
+    <translation>Betreiben Sie drei Controller.</translation></message>
+  <message><source>Samsa cannot fix this itself. %1</source>
+    <translation>Samsa kann das nicht selbst beheben. %1</translation></message>
+  <message><source>Samsa has measured another growth than the messages' timestamps tell</source>
+    <translation>Samsa hat ein anderes Wachstum gemessen, als die Zeitstempel der Nachrichten ergeben</translation></message>
+  <message><source>Set %1 to %2 on %3.</source>
+    <translation>Setzen Sie %1 bei %3 auf %2.</translation></message>
+  <message><source>Set %1 to %2 on all brokers.</source>
+    <translation>Setzen Sie %1 bei allen Brokern auf %2.</translation></message>
+  <message><source>Set %1 to Kafka's default, %2. Compaction then removes old values for good.</source>
+    <translation>Setzen Sie %1 auf Kafkas Standardwert %2. Die Compaction entfernt alte Werte dann endgültig.</translation></message>
+  <message><source>Set a limit</source>
+    <translation>Grenze setzen</translation></message>
+  <message><source>Set authorizer.class.name on the brokers, and give each client its ACLs.</source>
+    <translation>Setzen Sie authorizer.class.name auf den Brokern, und geben Sie jedem Client seine ACLs.</translation></message>
+  <message><source>Set log.cleaner.enable=true and log.cleaner.threads to at least 1 in the brokers' configuration, and restart them.</source>
+    <translation>Setzen Sie in der Konfiguration der Broker log.cleaner.enable=true und log.cleaner.threads auf mindestens 1, und starten Sie sie neu.</translation></message>
+  <message><source>Set min.insync.replicas of %1 to one less than the number of replicas.</source>
+    <translation>Setzen Sie min.insync.replicas von %1 auf die Zahl der Replikate minus eins.</translation></message>
+  <message><source>Set min.insync.replicas to 2 once the replicas have caught up.</source>
+    <translation>Setzen Sie min.insync.replicas auf 2, sobald die Replikate aufgeholt haben.</translation></message>
+  <message><source>Set retention.ms or retention.bytes.</source>
+    <translation>Setzen Sie retention.ms oder retention.bytes.</translation></message>
+  <message><source>Severe</source>
+    <translation>Schwer</translation></message>
+  <message><source>Severity</source>
+    <translation>Schweregrad</translation></message>
+  <message><source>Share</source>
+    <translation>Anteil</translation></message>
+  <message><source>Show the evidence of a finding</source>
+    <translation>Die Belege eines Befunds anzeigen</translation></message>
+  <message><source>Size</source>
+    <translation>Größe</translation></message>
+  <message numerus="yes"><source>Spread %Ln partition(s) over the racks.</source>
+    <translation><numerusform>Verteilen Sie %Ln Partition auf die Racks.</numerusform><numerusform>Verteilen Sie %Ln Partitionen auf die Racks.</numerusform></translation></message>
+  <message><source>Spread the brokers and the controllers evenly over at least three racks.</source>
+    <translation>Verteilen Sie die Broker und die Controller gleichmäßig auf mindestens drei Racks.</translation></message>
+  <message><source>Start broker %1. If it will not return, move its replicas to other brokers.</source>
+    <translation>Starten Sie Broker %1. Falls er nicht zurückkommt, verschieben Sie seine Replikate auf andere Broker.</translation></message>
+  <message><source>Start more brokers, and then add replicas.</source>
+    <translation>Starten Sie weitere Broker, und fügen Sie dann Replikate hinzu.</translation></message>
+  <message><source>Start the brokers that are down, and let them catch up.</source>
+    <translation>Starten Sie die ausgefallenen Broker, und lassen Sie sie aufholen.</translation></message>
+  <message><source>Stop nothing until they have caught up.</source>
+    <translation>Stoppen Sie nichts, bis sie aufgeholt haben.</translation></message>
+  <message><source>Stopping %1 now would lose messages of %2.</source>
+    <translation>Ein Stopp von %1 würde jetzt Nachrichten von %2 kosten.</translation></message>
+  <message><source>Stopping %1 now would lose the quorum.</source>
+    <translation>Ein Stopp von %1 würde jetzt das Quorum kosten.</translation></message>
+  <message><source>Stopping %1 now would stop writes to %2.</source>
+    <translation>Ein Stopp von %1 würde jetzt das Schreiben in %2 unterbrechen.</translation></message>
+  <message><source>Stopping %1 would block writes to %2.</source>
+    <translation>Ein Stopp von %1 würde das Schreiben in %2 blockieren.</translation></message>
+  <message><source>Stopping %1 would lose the quorum or block writes.</source>
+    <translation>Ein Stopp von %1 würde das Quorum kosten oder das Schreiben blockieren.</translation></message>
+  <message><source>Stopping %1 would take partitions of %2 offline.</source>
+    <translation>Bei einem Stopp von %1 würden Partitionen von %2 offline gehen.</translation></message>
+  <message><source>Stopping one broker would block writes to %1: both replicas are required.</source>
+    <translation>Der Stopp eines Brokers würde das Schreiben in %1 blockieren: Beide Replikate sind nötig.</translation></message>
+  <message><source>Stopping one broker would block writes to %1: min.insync.replicas is too high.</source>
+    <translation>Der Stopp eines Brokers würde das Schreiben in %1 blockieren: min.insync.replicas ist zu hoch.</translation></message>
+  <message><source>Stopping one broker would block writes to %1: the brokers' min.insync.replicas is too high.</source>
+    <translation>Der Stopp eines Brokers würde das Schreiben in %1 blockieren: min.insync.replicas der Broker ist zu hoch.</translation></message>
+  <message numerus="yes"><source>Stopping one controller would lose the quorum: it has only %n voter(s).</source>
+    <translation><numerusform>Der Stopp eines Controllers würde das Quorum kosten: Es hat nur %n Voter.</numerusform><numerusform>Der Stopp eines Controllers würde das Quorum kosten: Es hat nur %n Voter.</numerusform></translation></message>
+  <message><source>Take back the acceptance of a finding</source>
+    <translation>Einen akzeptierten Befund wieder öffnen</translation></message>
+  <message><source>That can stop the running group %1.</source>
+    <translation>Das kann die laufende Gruppe %1 stoppen.</translation></message>
+  <message><source>The brokers %1 are down or behind.</source>
+    <translation>Die Broker %1 sind ausgefallen oder im Rückstand.</translation></message>
+  <message><source>The brokers allow everyone where no ACL exists.</source>
+    <translation>Die Broker geben allen Zugriff, wo keine ACL existiert.</translation></message>
+  <message><source>The brokers differ by %1.</source>
+    <translation>Die Broker unterscheiden sich um %1.</translation></message>
+  <message><source>The brokers stand in too few racks, so moving replicas does not help.</source>
+    <translation>Die Broker stehen in zu wenigen Racks, daher hilft es nicht, Replikate zu verschieben.</translation></message>
+  <message><source>The cluster has no authorizer, so every client may do everything.</source>
+    <translation>Der Cluster hat keinen Authorizer, daher darf jeder Client alles.</translation></message>
+  <message numerus="yes"><source>The disk that %Ln broker(s) share is full in %1.</source>
+    <translation><numerusform>Der Datenträger, den %Ln Broker nutzt, ist in %1 voll.</numerusform><numerusform>Der Datenträger, den sich %Ln Broker teilen, ist in %1 voll.</numerusform></translation></message>
+  <message><source>The finding stays accepted until it becomes more severe, or touches more than %1.</source>
+    <translation>Der Befund bleibt akzeptiert, bis er schwerer wird oder mehr betrifft als %1.</translation></message>
+  <message><source>The finding will count as open again.</source>
+    <translation>Der Befund gilt dann wieder als offen.</translation></message>
+  <message><source>The fix: %1</source>
+    <translation>Behebung: %1</translation></message>
+  <message><source>The log cleaner leaves every message alone that is younger than min.compaction.lag.ms.</source>
+    <translation>Der Log Cleaner lässt jede Nachricht aus, die jünger als min.compaction.lag.ms ist.</translation></message>
+  <message><source>The log cleaner leaves the active segment alone, which neither fills nor reaches segment.ms.</source>
+    <translation>Der Log Cleaner lässt das aktive Segment aus, und dieses wird weder voll noch erreicht es segment.ms.</translation></message>
+  <message><source>The log cleaner waits until the new part of a partition exceeds min.cleanable.dirty.ratio.</source>
+    <translation>Der Log Cleaner wartet, bis der neue Teil einer Partition min.cleanable.dirty.ratio übersteigt.</translation></message>
+  <message><source>The messages at its offsets were deleted, so auto.offset.reset decides where it continues.</source>
+    <translation>Die Nachrichten an ihren Offsets wurden gelöscht, daher entscheidet auto.offset.reset, wo die Gruppe fortfährt.</translation></message>
+  <message><source>The topic %1 has ACLs, but does not exist.</source>
+    <translation>Das Topic %1 hat ACLs, existiert aber nicht.</translation></message>
+  <message><source>This is not certain, because %1.</source>
+    <translation>Das ist nicht sicher. Grund: %1.</translation></message>
+  <message><source>Too many replicas of a partition share a rack.</source>
+    <translation>Zu viele Replikate einer Partition liegen im selben Rack.</translation></message>
+  <message><source>Topic</source>
+    <translation>Topic</translation></message>
+  <message><source>Unclean</source>
+    <translation>Nicht synchrone Wahl</translation></message>
+  <message><source>Undo reopens the finding.</source>
+    <translation>Rückgängig machen öffnet den Befund wieder.</translation></message>
+  <message><source>Undo restores the previous acceptance.</source>
+    <translation>Rückgängig machen stellt den Befund so wieder her, wie er zuvor akzeptiert war.</translation></message>
+  <message><source>Unread</source>
+    <translation>Ungelesen</translation></message>
+  <message><source>Unread since</source>
+    <translation>Ungelesen seit</translation></message>
+  <message><source>Voter</source>
+    <translation>Voter</translation></message>
+  <message><source>Waste</source>
+    <translation>Verschwendung</translation></message>
+  <message><source>What</source>
+    <translation>Was</translation></message>
+  <message><source>What grows</source>
+    <translation>Was wächst</translation></message>
+  <message><source>What was checked</source>
+    <translation>Was geprüft wurde</translation></message>
+  <message><source>While the followers lag, a write with acks=all is confirmed by the leader alone.</source>
+    <translation>Solange die Follower im Rückstand sind, bestätigt der Leader einen Schreibvorgang mit acks=all allein.</translation></message>
+  <message><source>Whoever can connect may read and delete every topic.</source>
+    <translation>Wer sich verbinden kann, darf jedes Topic lesen und löschen.</translation></message>
+  <message><source>Whoever gets a login of this name inherits these rights.</source>
+    <translation>Wer eine Anmeldung mit diesem Namen erhält, erbt diese Rechte.</translation></message>
+  <message><source>Why the risk is acceptable.</source>
+    <translation>Warum das Risiko vertretbar ist.</translation></message>
+  <message><source>Without a quorum, no leader is elected and no topic can be changed.</source>
+    <translation>Ohne Quorum wird kein Leader gewählt, und kein Topic kann geändert werden.</translation></message>
+  <message><source>Writes with acks=all need every replica, so one stopped broker blocks them.</source>
+    <translation>Schreibvorgänge mit acks=all brauchen jedes Replikat, daher blockiert sie schon ein gestoppter Broker.</translation></message>
+  <message><source>abandoned groups</source>
+    <translation>verlassene Gruppen</translation></message>
+  <message><source>about %1</source>
+    <translation>etwa %1</translation></message>
+  <message numerus="yes"><source>about %Ln day(s)</source>
+    <translation><numerusform>etwa %Ln Tag</numerusform><numerusform>etwa %Ln Tagen</numerusform></translation></message>
+  <message><source>all brokers</source>
+    <translation>alle Broker</translation></message>
+  <message><source>an unknown size</source>
+    <translation>eine unbekannte Datenmenge</translation></message>
+  <message><source>broker %1</source>
+    <translation>Broker %1</translation></message>
+  <message><source>broker %1 did not report its disks</source>
+    <translation>Broker %1 hat seine Datenträger nicht gemeldet</translation></message>
+  <message><source>brokers that must not stop now</source>
+    <translation>Broker, die jetzt nicht stoppen dürfen</translation></message>
+  <message><source>cancelled</source>
+    <translation>abgebrochen</translation></message>
+  <message><source>certificates are mapped to plain user names</source>
+    <translation>Zertifikate werden auf einfache Benutzernamen abgebildet</translation></message>
+  <message><source>disks that will fill</source>
+    <translation>Datenträger, die volllaufen werden</translation></message>
+  <message><source>every right on %1</source>
+    <translation>alle Rechte auf %1</translation></message>
+  <message><source>give the reason why this finding is acceptable</source>
+    <translation>geben Sie an, warum dieser Befund vertretbar ist</translation></message>
+  <message><source>groups near the retention limit</source>
+    <translation>Gruppen nahe der Retention-Grenze</translation></message>
+  <message><source>in about %1</source>
+    <translation>in etwa %1</translation></message>
+  <message><source>it comes from a sample of the newest messages</source>
+    <translation>der Wert stammt aus einer Stichprobe der neuesten Nachrichten</translation></message>
+  <message><source>it is estimated from the messages' timestamps until Samsa has measured this disk for three days</source>
+    <translation>der Wert wird aus den Zeitstempeln der Nachrichten geschätzt, bis Samsa diesen Datenträger drei Tage lang gemessen hat</translation></message>
+  <message><source>less than a day</source>
+    <translation>weniger als einem Tag</translation></message>
+  <message><source>name one of these findings: %1</source>
+    <translation>geben Sie einen dieser Befunde an: %1</translation></message>
+  <message><source>no SCRAM login</source>
+    <translation>keine SCRAM-Anmeldung</translation></message>
+  <message><source>no group reads it</source>
+    <translation>keine Gruppe liest es</translation></message>
+  <message><source>no group reads them</source>
+    <translation>keine Gruppe liest sie</translation></message>
+  <message><source>one of the brokers %1</source>
+    <translation>einem der Broker %1</translation></message>
+  <message><source>one of the racks %1</source>
+    <translation>einem der Racks %1</translation></message>
+  <message><source>rack %1</source>
+    <translation>Rack %1</translation></message>
+  <message><source>replicas that share a rack</source>
+    <translation>Replikate im selben Rack</translation></message>
+  <message><source>review the cluster</source>
+    <translation>Cluster prüfen</translation></message>
+  <message><source>single replicas</source>
+    <translation>einzelne Replikate</translation></message>
+  <message><source>skewed brokers</source>
+    <translation>ungleich belegte Broker</translation></message>
+  <message><source>skewed partitions</source>
+    <translation>ungleich belegte Partitionen</translation></message>
+  <message><source>some groups</source>
+    <translation>einige Gruppen</translation></message>
+  <message><source>some partitions' messages</source>
+    <translation>die Nachrichten einiger Partitionen</translation></message>
+  <message><source>some topics</source>
+    <translation>einige Topics</translation></message>
+  <message><source>some topics' settings</source>
+    <translation>die Einstellungen einiger Topics</translation></message>
+  <message><source>the ACLs</source>
+    <translation>die ACLs</translation></message>
+  <message><source>the brokers also accept logins that Kafka cannot list</source>
+    <translation>die Broker akzeptieren auch Anmeldungen, die Kafka nicht auflisten kann</translation></message>
+  <message><source>the brokers do not report the size of their disks</source>
+    <translation>die Broker melden die Größe ihrer Datenträger nicht</translation></message>
+  <message><source>the brokers do not say whether it is a super user anyway</source>
+    <translation>die Broker melden nicht, ob der Principal ohnehin ein Superuser ist</translation></message>
+  <message><source>the brokers' disks</source>
+    <translation>die Datenträger der Broker</translation></message>
+  <message><source>the brokers' settings</source>
+    <translation>die Einstellungen der Broker</translation></message>
+  <message><source>the cluster did not report them</source>
+    <translation>der Cluster hat sie nicht gemeldet</translation></message>
+  <message><source>the cluster does not report %1</source>
+    <translation>der Cluster meldet %1 nicht</translation></message>
+  <message><source>the cluster was not asked</source>
+    <translation>der Cluster wurde nicht gefragt</translation></message>
+  <message><source>the cluster's logins are kept outside Kafka</source>
+    <translation>die Anmeldungen des Clusters werden außerhalb von Kafka verwaltet</translation></message>
+  <message><source>the controller quorum</source>
+    <translation>das Controller-Quorum</translation></message>
+  <message><source>the finding is already accepted</source>
+    <translation>der Befund ist bereits akzeptiert</translation></message>
+  <message><source>the finding is not accepted</source>
+    <translation>der Befund ist nicht akzeptiert</translation></message>
+  <message><source>the group's next message was not read</source>
+    <translation>die nächste Nachricht der Gruppe wurde nicht gelesen</translation></message>
+  <message><source>the groups</source>
+    <translation>die Gruppen</translation></message>
+  <message><source>the messages of %1 could not be read (%2)</source>
+    <translation>die Nachrichten von %1 konnten nicht gelesen werden (%2)</translation></message>
+  <message><source>the number of racks</source>
+    <translation>die Zahl der Racks</translation></message>
+  <message><source>the profile cannot be used (%1)</source>
+    <translation>das Profil kann nicht verwendet werden (%1)</translation></message>
+  <message><source>the reassignments</source>
+    <translation>die Neuzuweisungen</translation></message>
+  <message><source>the review has no such finding; see samsa review</source>
+    <translation>die Prüfung hat keinen solchen Befund; siehe samsa review</translation></message>
+  <message><source>the size of the quorum</source>
+    <translation>die Größe des Quorums</translation></message>
+  <message><source>the topics' settings</source>
+    <translation>die Einstellungen der Topics</translation></message>
+  <message><source>the users</source>
+    <translation>die Benutzer</translation></message>
+  <message><source>their offsets could not be read</source>
+    <translation>ihre Offsets konnten nicht gelesen werden</translation></message>
+  <message><source>this login may not read %1</source>
+    <translation>diese Anmeldung darf %1 nicht lesen</translation></message>
+  <message><source>this was not checked, because %1</source>
+    <translation>das wurde nicht geprüft (Grund: %1)</translation></message>
+  <message><source>topics that are neither written nor read</source>
+    <translation>Topics, die weder beschrieben noch gelesen werden</translation></message>
+  <message><source>topics that are never compacted</source>
+    <translation>Topics, bei denen die Compaction nie läuft</translation></message>
+  <message><source>topics that grow without limit</source>
+    <translation>Topics, die unbegrenzt wachsen</translation></message>
+  <message><source>topics that need every replica</source>
+    <translation>Topics, die jedes Replikat brauchen</translation></message>
+  <message><source>topics that no ACL protects</source>
+    <translation>Topics, die keine ACL schützt</translation></message>
+  <message><source>unclean elections</source>
+    <translation>Wahlen nicht synchroner Leader</translation></message>
+  <message><source>what compression would save</source>
+    <translation>mögliche Ersparnis durch Komprimierung</translation></message>
+  <message><source>which findings are accepted</source>
+    <translation>welche Befunde akzeptiert sind</translation></message>
+  <message><source>wide rights</source>
+    <translation>weitreichende Rechte</translation></message>
+  <message><source>within %1</source>
+    <translation>innerhalb von %1</translation></message>
+  <message><source>writes that one replica confirms</source>
+    <translation>Schreibvorgänge, die nur ein Replikat bestätigt</translation></message>
+</context>
+<context>
   <name>SaveText</name>
   <message><source>%1 cannot be written: %2</source>
     <translation>%1 kann nicht geschrieben werden: %2</translation></message>
+  <message><source>Save the report</source>
+    <translation>Bericht speichern</translation></message>
   <message><source>Saved as %1.</source>
     <translation>Als %1 gespeichert.</translation></message>
 </context>
@@ -18242,20 +19015,36 @@
 </context>
 <context>
   <name>State</name>
+  <message><source>%1 already has all that can be promoted from %2.</source>
+    <translation>%1 hat bereits alles, was sich von %2 übertragen lässt.</translation></message>
   <message numerus="yes"><source>%1 and %n more</source>
     <translation><numerusform>%1 und %n weitere</numerusform><numerusform>%1 und %n weitere</numerusform></translation></message>
+  <message><source>%1 could be read only in part</source>
+    <translation>%1 konnte nur teilweise gelesen werden</translation></message>
   <message><source>%1 could not be read: %2</source>
     <translation>%1 konnte nicht gelesen werden: %2</translation></message>
   <message><source>%1 from %2</source>
     <translation>%1 von %2</translation></message>
+  <message><source>%1 has no authorizer, so it has no ACLs</source>
+    <translation>%1 hat keinen Authorizer und daher keine ACLs</translation></message>
   <message><source>%1 has no content. Write [] if it is meant to be empty.</source>
     <translation>%1 hat keinen Inhalt. Schreiben Sie [], wenn es leer sein soll.</translation></message>
   <message><source>%1 has no content. Write {} if it is meant to be empty.</source>
     <translation>%1 hat keinen Inhalt. Schreiben Sie {}, wenn es leer sein soll.</translation></message>
+  <message><source>%1 has no schema registry</source>
+    <translation>%1 hat keine Schema Registry</translation></message>
+  <message><source>%1 has no such ACLs</source>
+    <translation>%1 hat keine solchen ACLs</translation></message>
+  <message><source>%1 has no such subject</source>
+    <translation>%1 hat kein solches Subject</translation></message>
+  <message><source>%1 has no such topic</source>
+    <translation>%1 hat kein solches Topic</translation></message>
   <message><source>%1 has no value. Put quotes around an empty text or the word null.</source>
     <translation>%1 hat keinen Wert. Setzen Sie einen leeren Text oder das Wort null in Anführungszeichen.</translation></message>
   <message><source>%1 is not a valid value for %2. %3</source>
     <translation>%1 ist kein gültiger Wert für %2. %3</translation></message>
+  <message><source>%1 is version %2 of %3</source>
+    <translation>%1 ist Version %2 von %3</translation></message>
   <message><source>%1 must be a list, with a dash before each item or in square brackets.</source>
     <translation>%1 muss eine Liste sein, mit einem Strich vor jedem Eintrag oder in eckigen Klammern.</translation></message>
   <message><source>%1 must be a map, with lines of the form KEY: VALUE.</source>
@@ -18268,10 +19057,20 @@
     <translation>%1 darf nicht leer sein.</translation></message>
   <message><source>%1 needs the key %2.</source>
     <translation>%1 braucht den Schlüssel %2.</translation></message>
+  <message><source>%1 were not compared: %2.</source>
+    <translation>%1 wurden nicht verglichen: %2.</translation></message>
+  <message><source>%1 will get %2 from %3. No messages are copied.</source>
+    <translation>%1 erhält %2 aus %3. Es werden keine Nachrichten kopiert.</translation></message>
+  <message><source>%1 will get the settings of %2 from %3, and data will be lost.</source>
+    <translation>%1 erhält die Einstellungen von %2 aus %3, und dabei gehen Daten verloren.</translation></message>
+  <message><source>%1, version %2</source>
+    <translation>%1, Version %2</translation></message>
   <message numerus="yes"><source>%Ln created</source>
     <translation><numerusform>%Ln erstellt</numerusform><numerusform>%Ln erstellt</numerusform></translation></message>
   <message numerus="yes"><source>%Ln deleted</source>
     <translation><numerusform>%Ln gelöscht</numerusform><numerusform>%Ln gelöscht</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln more line(s) differ</source>
+    <translation><numerusform>%Ln weitere Zeile weicht ab</numerusform><numerusform>%Ln weitere Zeilen weichen ab</numerusform></translation></message>
   <message numerus="yes"><source>%Ln updated</source>
     <translation><numerusform>%Ln geändert</numerusform><numerusform>%Ln geändert</numerusform></translation></message>
   <message numerus="yes"><source>%n ACL(s)</source>
@@ -18282,10 +19081,14 @@
     <translation><numerusform>%n Subject</numerusform><numerusform>%n Subjects</numerusform></translation></message>
   <message><source>'%1' is not a valid topic name. A name has 1 to 249 letters, digits, dots, underscores and hyphens.</source>
     <translation>„%1“ ist kein gültiger Topic-Name. Ein Name besteht aus 1 bis 249 Buchstaben, Ziffern, Punkten, Unterstrichen und Bindestrichen.</translation></message>
+  <message><source>--with-schemas, --with-acls, --prune and --replicas apply only to a topic</source>
+    <translation>--with-schemas, --with-acls, --prune und --replicas gelten nur für ein Topic</translation></message>
   <message><source>A new connector needs its secrets, but the file masks %1. Use a reference such as ${file:PATH:KEY}, or create the connector first.</source>
     <translation>Ein neuer Connector braucht seine Secrets, aber die Datei maskiert %1. Verwenden Sie eine Referenz wie ${file:PATH:KEY}, oder erstellen Sie zuerst den Connector.</translation></message>
   <message><source>A prefix leaves out the brokers' settings.</source>
     <translation>Mit einem Präfix bleiben die Einstellungen der Broker außen vor.</translation></message>
+  <message><source>A schema that it refers to differs.</source>
+    <translation>Ein Schema, auf das es verweist, weicht ab.</translation></message>
   <message><source>A state file cannot hold %1, because it is a secret, a throttle or a setting of one machine.</source>
     <translation>Eine Zustandsdatei kann %1 nicht enthalten, weil es ein Secret, eine Drosselung oder eine Einstellung eines einzelnen Rechners ist.</translation></message>
   <message><source>A subject needs a name.</source>
@@ -18300,6 +19103,10 @@
     <translation>Passt die Datei an einen Entwicklungscluster an: senkt die Replikate auf die Anzahl der Broker und überspringt Connectors und alles, was der Cluster nicht hat.</translation></message>
   <message><source>Allow %1</source>
     <translation>%1 erlauben</translation></message>
+  <message><source>Also promote the ACLs that name exactly this topic.</source>
+    <translation>Auch die ACLs übertragen, die genau dieses Topic nennen.</translation></message>
+  <message><source>Also promote the subjects that are named after the topic.</source>
+    <translation>Auch die Subjects übertragen, die nach dem Topic benannt sind.</translation></message>
   <message><source>Applied the state: %1</source>
     <translation>Zustand angewendet: %1</translation></message>
   <message><source>Apply exactly the plan that state plan --output has saved, instead of FILE. It is refused if the cluster has changed since.</source>
@@ -18310,6 +19117,12 @@
     <translation>Broker-Einstellungen</translation></message>
   <message><source>Check a state file without a cluster</source>
     <translation>Zustandsdatei ohne Cluster prüfen</translation></message>
+  <message><source>Compare only this part.</source>
+    <translation>Nur diesen Teil vergleichen.</translation></message>
+  <message><source>Compare topics of the same name, even if MirrorMaker gives copies a prefix.</source>
+    <translation>Gleichnamige Topics vergleichen, auch wenn MirrorMaker den Kopien ein Präfix gibt.</translation></message>
+  <message><source>Compare two clusters</source>
+    <translation>Zwei Cluster vergleichen</translation></message>
   <message><source>Connector %1</source>
     <translation>Connector %1</translation></message>
   <message><source>Connectors</source>
@@ -18330,10 +19143,16 @@
     <translation>Meinten Sie %1?</translation></message>
   <message><source>Do not count what only the cluster has as drift.</source>
     <translation>Zählt nicht als Abweichung, was nur der Cluster hat.</translation></message>
+  <message><source>Each topic of %1 is compared with its copy, %2.</source>
+    <translation>Jedes Topic von %1 wird mit seiner Kopie %2 verglichen.</translation></message>
+  <message><source>Give this cluster a topic, a subject or ACLs of another one</source>
+    <translation>Ein Topic, ein Subject oder ACLs eines anderen Clusters auf diesen übertragen</translation></message>
   <message><source>Impossible</source>
     <translation>Nicht möglich</translation></message>
   <message><source>It changes nothing. The exit code is 3 if there is any drift, or if what could not be read may hide some.</source>
     <translation>Es wird nichts geändert. Der Exit-Code ist 3, wenn es eine Abweichung gibt oder wenn nicht lesbare Teile eine verbergen könnten.</translation></message>
+  <message><source>It copies no messages, and changes only what you name. `samsa mirror compare` lists how any two clusters differ.</source>
+    <translation>Kopiert keine Nachrichten und ändert nur, was Sie angeben. `samsa mirror compare` listet die Unterschiede zweier beliebiger Cluster auf.</translation></message>
   <message><source>It creates and updates, and deletes only with --prune. A section that the file omits is not managed. If the file has a mistake, or asks for something impossible, nothing is applied.</source>
     <translation>Erstellt und ändert, und löscht nur mit --prune. Ein Abschnitt, den die Datei auslässt, wird nicht verwaltet. Enthält die Datei einen Fehler oder verlangt sie Unmögliches, wird nichts angewendet.</translation></message>
   <message><source>It is kept, because %1 refers to it.</source>
@@ -18356,12 +19175,16 @@
     <translation>Kafka verwaltet %1 selbst. Entfernen Sie es aus der Datei.</translation></message>
   <message><source>Kafka refuses a name that differs from %1 only in dots and underscores.</source>
     <translation>Kafka lehnt einen Namen ab, der sich von %1 nur in Punkten und Unterstrichen unterscheidet.</translation></message>
+  <message><source>Keep the topic's name, even if MirrorMaker gives copies a prefix.</source>
+    <translation>Den Namen des Topics beibehalten, auch wenn MirrorMaker Kopien ein Präfix gibt.</translation></message>
   <message><source>Line %1 already has this ACL.</source>
     <translation>Zeile %1 enthält diese ACL bereits.</translation></message>
   <message><source>Line %1 already has this quota.</source>
     <translation>Zeile %1 enthält diese Quota bereits.</translation></message>
   <message><source>Make a cluster match a state file</source>
     <translation>Cluster an eine Zustandsdatei angleichen</translation></message>
+  <message><source>Neither cluster names a schema registry, so no schemas were compared.</source>
+    <translation>Keiner der Cluster nennt eine Schema Registry, daher wurden keine Schemas verglichen.</translation></message>
   <message><source>No plugin declares these settings of connectors, and they are exported in clear: %1. If one is a secret, list it in the connection's setting connect.NAME.hide.</source>
     <translation>Kein Plugin deklariert diese Einstellungen von Connectors, und sie werden im Klartext exportiert: %1. Ist eine davon ein Secret, tragen Sie sie in die Einstellung connect.NAME.hide der Verbindung ein.</translation></message>
   <message><source>Not in the file</source>
@@ -18370,6 +19193,8 @@
     <translation>Nichts wurde angewendet. Korrigieren Sie die Datei, oder lassen Sie diese Einträge nach Art oder Präfix aus.</translation></message>
   <message><source>Nothing was compared, because no name starts with %1. Check the prefix.</source>
     <translation>Nichts wurde verglichen, da kein Name mit %1 beginnt. Prüfen Sie das Präfix.</translation></message>
+  <message><source>On %1: %2</source>
+    <translation>Auf %1: %2</translation></message>
   <message><source>On this %1 plan, the file must give the topic's whole name, %2.</source>
     <translation>In diesem Tarif von %1 muss die Datei den vollständigen Namen des Topics angeben: %2.</translation></message>
   <message><source>Only names that start like this: those of topics, subjects and connectors, the resources of ACLs, and the users and client IDs of quotas.</source>
@@ -18378,6 +19203,14 @@
     <translation>Nur diese Art.</translation></message>
   <message><source>Open schema</source>
     <translation>Schema öffnen</translation></message>
+  <message><source>Promote</source>
+    <translation>Übertragen</translation></message>
+  <message><source>Promote %1 to %2</source>
+    <translation>%1 auf %2 übertragen</translation></message>
+  <message><source>Promote only the principal's ACLs for this name.</source>
+    <translation>Nur die ACLs des Principals für diesen Namen übertragen.</translation></message>
+  <message><source>Promoted %1 to %2</source>
+    <translation>Auf %2 übertragen: %1</translation></message>
   <message><source>Quota of %1</source>
     <translation>Quota von %1</translation></message>
   <message><source>Quotas</source>
@@ -18390,6 +19223,8 @@
     <translation>Schema für %1 registrieren</translation></message>
   <message><source>Registered %1, version %2</source>
     <translation>%1, Version %2 registriert</translation></message>
+  <message><source>Remove the topic's settings that the source does not set.</source>
+    <translation>Die Einstellungen des Topics entfernen, die die Quelle nicht setzt.</translation></message>
   <message><source>Replicas are lowered to the number of brokers for %1.</source>
     <translation>Die Replikate werden für %1 auf die Anzahl der Broker gesenkt.</translation></message>
   <message><source>Samsa's YAML, Strimzi's resources or Terraform's.</source>
@@ -18398,14 +19233,20 @@
     <translation>Schema von %1</translation></message>
   <message><source>Schemas</source>
     <translation>Schemas</translation></message>
+  <message><source>Settings</source>
+    <translation>Einstellungen</translation></message>
   <message><source>Settings of %1</source>
     <translation>Einstellungen von %1</translation></message>
   <message><source>Show how a cluster differs from a state file</source>
     <translation>Zeigen, wie ein Cluster von einer Zustandsdatei abweicht</translation></message>
+  <message><source>Shows differences in topics, their settings, ACLs and the newest schemas. It exits with 3 if there are any, or if a part could not be compared. To remove a difference, use `samsa state promote`.</source>
+    <translation>Zeigt Unterschiede bei Topics, ihren Einstellungen, ACLs und den neuesten Schemas. Der Befehl endet mit 3, wenn es welche gibt oder ein Teil nicht verglichen werden konnte. Mit `samsa state promote` beseitigen Sie einen Unterschied.</translation></message>
   <message><source>State</source>
     <translation>Zustand</translation></message>
   <message><source>Subjects</source>
     <translation>Subjects</translation></message>
+  <message><source>TOPIC</source>
+    <translation>TOPIC</translation></message>
   <message><source>Text</source>
     <translation>Text</translation></message>
   <message><source>The ACL</source>
@@ -18462,6 +19303,10 @@
     <translation>Der Schlüssel muss die ID eines Brokers sein, etwa 1.</translation></message>
   <message><source>The login that you are using loses access to %1, unless it is a super user.</source>
     <translation>Ihre aktuelle Anmeldung verliert den Zugriff auf %1, sofern sie kein Superuser ist.</translation></message>
+  <message><source>The other saved connection or local cluster.</source>
+    <translation>Die andere gespeicherte Verbindung oder der andere lokale Cluster.</translation></message>
+  <message><source>The other topics of %1 are left out.</source>
+    <translation>Die anderen Topics von %1 werden ausgelassen.</translation></message>
   <message><source>The quota</source>
     <translation>Die Quota</translation></message>
   <message><source>The reference</source>
@@ -18470,6 +19315,10 @@
     <translation>Die Registry kann die neue Version erst prüfen, wenn die vorherigen Schritte angewendet sind.</translation></message>
   <message><source>The registry does not list all of its subjects.</source>
     <translation>Die Registry listet nicht alle ihre Subjects auf.</translation></message>
+  <message><source>The replication factor of a new topic. Without it, the topic has the source's, as far as there are brokers.</source>
+    <translation>Der Replikationsfaktor eines neuen Topics. Ohne Angabe gilt der der Quelle, soweit es genug Broker gibt.</translation></message>
+  <message><source>The saved connection or local cluster that has it.</source>
+    <translation>Die gespeicherte Verbindung oder der lokale Cluster, von dem übertragen wird.</translation></message>
   <message><source>The schema will become version %2 of %1.</source>
     <translation>Das Schema wird Version %2 von %1.</translation></message>
   <message><source>The secret differs.</source>
@@ -18478,10 +19327,16 @@
     <translation>Die Einstellungen dieser Broker konnten nicht gelesen werden: %1 (%2).</translation></message>
   <message><source>The state consists of broker settings, topics, ACLs, quotas, schemas and connectors, without secrets. If something could not be read, the export says so and the exit code is 3.</source>
     <translation>Der Zustand besteht aus Broker-Einstellungen, Topics, ACLs, Quotas, Schemas und Connectors, ohne Secrets. Konnte etwas nicht gelesen werden, vermerkt der Export das, und der Exit-Code ist 3.</translation></message>
+  <message><source>The topic keeps these settings, which it does not have on %1, unless you remove them (--prune): %2.</source>
+    <translation>Das Topic behält diese Einstellungen, die es auf %1 nicht hat, sofern Sie sie nicht entfernen (--prune): %2.</translation></message>
+  <message><source>The topic, subject or principal on the source.</source>
+    <translation>Das Topic, das Subject oder der Principal in der Quelle.</translation></message>
   <message><source>The value must be %1.</source>
     <translation>Als Wert wird erwartet: %1.</translation></message>
   <message><source>The versions of a new subject are registered even if they are incompatible.</source>
     <translation>Die Versionen eines neuen Subjects werden auch dann registriert, wenn sie inkompatibel sind.</translation></message>
+  <message><source>These ACLs would match nobody here, and are skipped: %1.</source>
+    <translation>Diese ACLs würden hier auf niemanden passen und werden übersprungen: %1.</translation></message>
   <message><source>These are not in the file, and only pruning deletes them: %1.</source>
     <translation>Diese Einträge stehen nicht in der Datei und werden nur gelöscht, wenn Sie Überzähliges löschen lassen: %1.</translation></message>
   <message><source>These connectors are skipped: %1.</source>
@@ -18500,6 +19355,8 @@
     <translation>Diese Topics behalten ihre zusätzlichen Partitionen: %1.</translation></message>
   <message><source>These topics keep their number of replicas: %1.</source>
     <translation>Diese Topics behalten ihre Anzahl an Replikaten: %1.</translation></message>
+  <message><source>This ACL cannot work: %1.</source>
+    <translation>Diese ACL kann nicht wirken: %1.</translation></message>
   <message><source>This cluster does not have these brokers, so their settings are skipped: %1.</source>
     <translation>Dieser Cluster hat diese Broker nicht, daher werden ihre Einstellungen übersprungen: %1.</translation></message>
   <message><source>This cluster does not have these settings, so they are skipped: %1.</source>
@@ -18544,26 +19401,44 @@
     <translation>Verwenden Sie eines davon: %1.</translation></message>
   <message><source>Versions of these subjects are skipped, because what they refer to is missing: %1.</source>
     <translation>Versionen dieser Subjects werden übersprungen, weil fehlt, worauf sie verweisen: %1.</translation></message>
+  <message><source>What to promote.</source>
+    <translation>Was übertragen werden soll.</translation></message>
   <message><source>Write a cluster's state as code</source>
     <translation>Zustand eines Clusters als Code schreiben</translation></message>
+  <message><source>a broker is down, so the topic would get too few replicas; wait for the broker, or choose their number (--replicas)</source>
+    <translation>ein Broker ist ausgefallen, daher bekäme das Topic zu wenige Replikate; warten Sie auf den Broker, oder wählen Sie die Zahl der Replikate (--replicas)</translation></message>
   <message><source>a newer version of Samsa saved this plan</source>
     <translation>eine neuere Version von Samsa hat diesen Plan gespeichert</translation></message>
   <message><source>a saved plan has its own options</source>
     <translation>ein gespeicherter Plan hat eigene Optionen</translation></message>
   <message><source>all subjects</source>
     <translation>alle Subjects</translation></message>
+  <message><source>authorizer</source>
+    <translation>Authorizer</translation></message>
   <message><source>give either a state file, or a plan with --saved</source>
     <translation>geben Sie entweder eine Zustandsdatei oder mit --saved einen Plan an</translation></message>
+  <message><source>it applies only to a new topic, and %1 exists</source>
+    <translation>das gilt nur für ein neues Topic, und %1 existiert bereits</translation></message>
+  <message><source>it could not be read completely on %1: %2</source>
+    <translation>es konnte auf %1 nicht vollständig gelesen werden: %2</translation></message>
+  <message><source>it has no counterpart in the mirror between %1 and %2; to promote it under its own name, compare the same names (--same-names)</source>
+    <translation>es hat in der Spiegelung zwischen %1 und %2 kein Gegenstück; um es unter seinem eigenen Namen zu übertragen, vergleichen Sie gleiche Namen (--same-names)</translation></message>
   <message><source>it has no partitions yet</source>
     <translation>es hat noch keine Partitionen</translation></message>
+  <message><source>it is an internal topic, which its own program creates</source>
+    <translation>es ist ein internes Topic, das sein eigenes Programm erstellt</translation></message>
   <message><source>it lacks the step “%1”</source>
     <translation>ihm fehlt der Schritt „%1“</translation></message>
   <message><source>it lacks the warning “%1”</source>
     <translation>ihm fehlt die Warnung „%1“</translation></message>
+  <message><source>it must be at least 1</source>
+    <translation>der Wert muss mindestens 1 sein</translation></message>
   <message><source>it needs --format %1</source>
     <translation>dafür ist --format %1 nötig</translation></message>
   <message><source>it needs a value</source>
     <translation>ein Wert ist nötig</translation></message>
+  <message><source>it needs a value, and --kind acls</source>
+    <translation>die Option braucht einen Wert und --kind acls</translation></message>
   <message><source>it was made for another cluster, %1</source>
     <translation>er wurde für einen anderen Cluster erstellt, %1</translation></message>
   <message><source>its compatibility is still NONE, because it could not be restored: %1</source>
@@ -18574,10 +19449,20 @@
     <translation>kein Broker läuft</translation></message>
   <message><source>not managed</source>
     <translation>nicht verwaltet</translation></message>
+  <message><source>off</source>
+    <translation>aus</translation></message>
+  <message><source>on</source>
+    <translation>an</translation></message>
   <message><source>read the state</source>
     <translation>Zustand lesen</translation></message>
+  <message><source>schema ID</source>
+    <translation>Schema-ID</translation></message>
   <message><source>something that it would change</source>
     <translation>etwas, das er ändern würde,</translation></message>
+  <message><source>subject</source>
+    <translation>Subject</translation></message>
+  <message><source>the ACLs of %1</source>
+    <translation>die ACLs von %1</translation></message>
   <message><source>the broker did not answer</source>
     <translation>der Broker hat nicht geantwortet</translation></message>
   <message><source>the broker is down</source>
@@ -18590,6 +19475,8 @@
     <translation>der Export ist unvollständig</translation></message>
   <message><source>the plan sets a connector's secret, and a saved plan holds none. Use a reference such as ${file:PATH:KEY}, or apply the connectors separately</source>
     <translation>der Plan setzt ein Secret eines Connectors, und ein gespeicherter Plan enthält keine Secrets. Verwenden Sie einen Verweis wie ${file:PATH:KEY}, oder wenden Sie die Connectors getrennt an</translation></message>
+  <message><source>the promotion has not been planned</source>
+    <translation>die Übertragung wurde nicht geplant</translation></message>
   <message><source>the saved plan no longer fits: %1. Nothing was changed; make a new plan</source>
     <translation>der gespeicherte Plan passt nicht mehr: %1. Es wurde nichts geändert; erstellen Sie einen neuen Plan</translation></message>
   <message><source>the schema became version %1 instead of %2; apply the file again</source>
@@ -18600,8 +19487,14 @@
     <translation>der Schritt „%1“ trifft nicht mehr zu</translation></message>
   <message><source>there is no such kind</source>
     <translation>diese Art gibt es nicht</translation></message>
+  <message><source>they could not be read on %1</source>
+    <translation>sie konnten auf %1 nicht gelesen werden</translation></message>
   <message><source>this is not a file that state plan --output has written</source>
     <translation>diese Datei wurde nicht von state plan --output geschrieben</translation></message>
+  <message><source>this login is not allowed to describe it</source>
+    <translation>dieser Anmeldung fehlt dafür das Recht Describe</translation></message>
+  <message><source>topic</source>
+    <translation>Topic</translation></message>
   <message><source>version %1</source>
     <translation>Version %1</translation></message>
 </context>
@@ -18914,6 +19807,10 @@
     <translation>„samsa --help“ listet die Befehle auf. %1</translation></message>
   <message numerus="yes"><source>(%Ln internal topic(s))</source>
     <translation><numerusform>(%Ln internes Topic)</numerusform><numerusform>(%Ln interne Topics)</numerusform></translation></message>
+  <message><source>(cluster)</source>
+    <translation>(Cluster)</translation></message>
+  <message><source>(default)</source>
+    <translation>(Standard)</translation></message>
   <message><source>; did you mean %1?</source>
     <translation>; meinten Sie %1?</translation></message>
   <message><source>; to create it, run: %1</source>
@@ -18930,12 +19827,16 @@
     <translation>Nach einem Neustart gibt es nichts rückgängig zu machen.</translation></message>
   <message><source>A schema is text. Write schema: | and indent it on the next lines.</source>
     <translation>Ein Schema ist Text. Schreiben Sie schema: | und rücken Sie es in den folgenden Zeilen ein.</translation></message>
+  <message><source>Access</source>
+    <translation>Zugriff</translation></message>
   <message><source>Action</source>
     <translation>Aktion</translation></message>
   <message><source>Active tasks</source>
     <translation>Aktive Tasks</translation></message>
   <message><source>Address</source>
     <translation>Adresse</translation></message>
+  <message><source>After the fix</source>
+    <translation>Nach der Behebung</translation></message>
   <message><source>All replicas are in sync.</source>
     <translation>Alle Replikate sind synchron.</translation></message>
   <message><source>Also fits</source>
@@ -18982,6 +19883,8 @@
     <translation>Connect-Cluster</translation></message>
   <message><source>DATA LOSS</source>
     <translation>DATENVERLUST</translation></message>
+  <message><source>Deciding ACL</source>
+    <translation>Entscheidende ACL</translation></message>
   <message><source>Detail</source>
     <translation>Detail</translation></message>
   <message><source>Diagnosis</source>
@@ -18990,12 +19893,14 @@
     <translation>Unterschied</translation></message>
   <message><source>Direction</source>
     <translation>Richtung</translation></message>
+  <message><source>Disk use</source>
+    <translation>Belegung des Datenträgers</translation></message>
   <message><source>Drift</source>
     <translation>Abweichung</translation></message>
   <message><source>End</source>
     <translation>Ende</translation></message>
-  <message><source>Ends the process immediately, like kill -9. Other brokers take over its partitions.</source>
-    <translation>Beendet den Prozess sofort, wie kill -9. Andere Broker übernehmen seine Partitionen.</translation></message>
+  <message><source>Ends the process immediately, like kill -9.</source>
+    <translation>Beendet den Prozess sofort, wie kill -9.</translation></message>
   <message><source>Error</source>
     <translation>Fehler</translation></message>
   <message><source>Errors</source>
@@ -19006,16 +19911,24 @@
     <translation>Jede Einstellung hat Kafkas Standardwert.</translation></message>
   <message><source>Exact</source>
     <translation>Exakt</translation></message>
+  <message><source>Except from</source>
+    <translation>Außer von</translation></message>
+  <message><source>Expected</source>
+    <translation>Erwartet</translation></message>
   <message><source>Field</source>
     <translation>Feld</translation></message>
   <message><source>File</source>
     <translation>Datei</translation></message>
   <message><source>First offset</source>
     <translation>Erster Offset</translation></message>
+  <message><source>For</source>
+    <translation>Für</translation></message>
   <message><source>Freezes the process until it is resumed.</source>
     <translation>Friert den Prozess ein, bis er fortgesetzt wird.</translation></message>
   <message><source>From version %1 to %2</source>
     <translation>Von Version %1 zu %2</translation></message>
+  <message><source>Full on %1</source>
+    <translation>Voll am %1</translation></message>
   <message><source>Group</source>
     <translation>Gruppe</translation></message>
   <message><source>Host</source>
@@ -19088,6 +20001,8 @@
     <translation>Neue Leser</translation></message>
   <message><source>Next offset</source>
     <translation>Nächster Offset</translation></message>
+  <message><source>No ACL allows it.</source>
+    <translation>Keine ACL erlaubt es.</translation></message>
   <message><source>No change of members, reset or problem was found in this period.</source>
     <translation>In diesem Zeitraum wurden keine Mitgliederwechsel, zurückgesetzten Offsets oder Probleme gefunden.</translation></message>
   <message><source>No copy of deleted messages is kept.</source>
@@ -19108,6 +20023,8 @@
     <translation>Keine sichtbare Gruppe hat Offsets in diesem Topic.</translation></message>
   <message><source>None was found.</source>
     <translation>Es wurde keines gefunden.</translation></message>
+  <message><source>Not compared.</source>
+    <translation>Nicht verglichen.</translation></message>
   <message><source>Not counting replicas</source>
     <translation>Ohne Replikate</translation></message>
   <message><source>Note</source>
@@ -19126,6 +20043,8 @@
     <translation>Gruppe öffnen</translation></message>
   <message><source>Open topic</source>
     <translation>Topic öffnen</translation></message>
+  <message><source>Operation</source>
+    <translation>Operation</translation></message>
   <message><source>Out of sync</source>
     <translation>Nicht synchron</translation></message>
   <message><source>Outcome</source>
@@ -19138,6 +20057,8 @@
     <translation>Wieder anhalten.</translation></message>
   <message><source>Plugins</source>
     <translation>Plugins</translation></message>
+  <message><source>Principal</source>
+    <translation>Principal</translation></message>
   <message><source>Problem</source>
     <translation>Problem</translation></message>
   <message><source>Property</source>
@@ -19180,6 +20101,8 @@
     <translation>Ähnliche Einstellung</translation></message>
   <message><source>Size</source>
     <translation>Größe</translation></message>
+  <message><source>So far</source>
+    <translation>Bisher</translation></message>
   <message><source>Source</source>
     <translation>Quelle</translation></message>
   <message><source>Standby tasks</source>
@@ -19212,6 +20135,8 @@
     <translation>Der Connector hat keinen Offset committet.</translation></message>
   <message><source>The context of kubectl. The default is the current one.</source>
     <translation>Der Kontext von kubectl. Standard ist der aktuelle.</translation></message>
+  <message><source>The finding's ID, as samsa review shows it.</source>
+    <translation>Die ID des Befunds, wie samsa review sie anzeigt.</translation></message>
   <message><source>The group has no active members.</source>
     <translation>Die Gruppe hat keine aktiven Mitglieder.</translation></message>
   <message><source>The members could not be read.</source>
@@ -19288,6 +20213,8 @@
     <translation>vorher %1, nachher %2</translation></message>
   <message><source>it was renamed or removed; %1</source>
     <translation>er wurde umbenannt oder entfernt; %1</translation></message>
+  <message><source>newest schema</source>
+    <translation>neuestes Schema</translation></message>
   <message><source>none</source>
     <translation>keiner</translation></message>
   <message><source>not a text file</source>
@@ -19318,6 +20245,8 @@
     <translation>das Topic %1 gibt es nicht, oder diese Anmeldung darf es nicht sehen</translation></message>
   <message><source>this is a production cluster, and it is read-only</source>
     <translation>dies ist ein Produktionscluster, und er ist schreibgeschützt</translation></message>
+  <message><source>this kind of login cannot list them together</source>
+    <translation>diese Art der Anmeldung kann sie nicht gemeinsam auflisten</translation></message>
   <message><source>unknown command or page '%1'</source>
     <translation>„%1“ ist weder ein Befehl noch eine Seite</translation></message>
 </context>
@@ -19390,6 +20319,8 @@
 </context>
 <context>
   <name>Topics</name>
+  <message><source>%1 (%2) must not exceed %3 (%4)</source>
+    <translation>%1 (%2) darf %3 (%4) nicht überschreiten</translation></message>
   <message><source>%1 (about %2)</source>
     <translation>%1 (etwa %2)</translation></message>
   <message><source>%1 cannot add partitions to a topic; create a larger topic and copy the messages</source>
@@ -19418,8 +20349,10 @@
     <translation>%1 wird noch aufgeführt</translation></message>
   <message><source>%1 kept</source>
     <translation>%1 behalten</translation></message>
-  <message><source>%1 local</source>
-    <translation>%1 lokal</translation></message>
+  <message><source>%1 limits each partition, not the whole topic.</source>
+    <translation>%1 begrenzt jede Partition, nicht das ganze Topic.</translation></message>
+  <message><source>%1 limits each partition, so the %2 partitions together keep about %3 for each replica.</source>
+    <translation>%1 begrenzt jede Partition, daher behalten die %2 Partitionen zusammen etwa %3 pro Replikat.</translation></message>
   <message><source>%1 messages</source>
     <translation>%1 Nachrichten</translation></message>
   <message><source>%1 of %2</source>
@@ -19476,6 +20409,8 @@
     <translation>Partitionen zu %1 hinzufügen</translation></message>
   <message><source>Add partitions to a topic</source>
     <translation>Einem Topic Partitionen hinzufügen</translation></message>
+  <message><source>Add the last write, the groups that read the topic, and its format.</source>
+    <translation>Zusätzlich den letzten Schreibvorgang, die lesenden Gruppen und das Format des Topics anzeigen.</translation></message>
   <message><source>Added %1 to %2</source>
     <translation>%1 zu %2 hinzugefügt</translation></message>
   <message><source>All its messages will be permanently deleted.</source>
@@ -19562,8 +20497,6 @@
     <translation>Zeigt auch Kafkas eigene Topics, etwa __consumer_offsets.</translation></message>
   <message><source>Include the settings that have Kafka's default value.</source>
     <translation>Zeigt auch die Einstellungen mit Kafkas Standardwert.</translation></message>
-  <message><source>Internal</source>
-    <translation>Intern</translation></message>
   <message><source>It contains no messages.</source>
     <translation>Es enthält keine Nachrichten.</translation></message>
   <message><source>It has read everything.</source>
@@ -19584,14 +20517,6 @@
     <translation>Kafka speichert in diesem Topic seinen eigenen Zustand, etwa die Offsets aller Gruppen.</translation></message>
   <message><source>Kafka only purges topics whose cleanup.policy includes delete, and Samsa cannot safely change that temporarily on %1</source>
     <translation>Kafka leert nur Topics, deren cleanup.policy delete enthält, und Samsa kann das auf %1 nicht gefahrlos vorübergehend ändern</translation></message>
-  <message><source>Kafka refuses this unless remote.log.delete.on.disable is true, which deletes the remote messages. To keep them, set remote.log.copy.disable instead.</source>
-    <translation>Kafka lehnt das ab, außer wenn remote.log.delete.on.disable true ist, was die Remote-Nachrichten löscht. Um sie zu behalten, setzen Sie stattdessen remote.log.copy.disable.</translation></message>
-  <message><source>Kafka refuses this: %1 must not exceed %2.</source>
-    <translation>Kafka lehnt das ab: %1 darf %2 nicht überschreiten.</translation></message>
-  <message><source>Kafka refuses this: a topic with tiered storage cannot be compacted.</source>
-    <translation>Kafka lehnt das ab: Ein Topic mit Tiered Storage kann keine Compaction haben.</translation></message>
-  <message><source>Kafka refuses this: without copying, %1 must equal %2 or be -2.</source>
-    <translation>Kafka lehnt das ab: Ohne Kopieren muss %1 gleich %2 oder -2 sein.</translation></message>
   <message><source>Kafka will delete messages by age or size, and compaction will be off.</source>
     <translation>Kafka löscht Nachrichten danach nach Alter oder Größe, und die Compaction ist aus.</translation></message>
   <message><source>Kafka will keep the latest message of each key, however old it is.</source>
@@ -19636,22 +20561,16 @@
     <translation>Möglicherweise lesen es mehr Gruppen als die aufgeführten.</translation></message>
   <message><source>More may be deleted, which could not be counted because %1.</source>
     <translation>Möglicherweise wird mehr gelöscht, was sich nicht zählen ließ. Grund: %1.</translation></message>
-  <message><source>Name</source>
-    <translation>Name</translation></message>
   <message><source>New messages may go to a different partition than older ones with the same key, so their order is no longer guaranteed.</source>
     <translation>Neue Nachrichten landen möglicherweise in einer anderen Partition als ältere mit demselben Key, sodass ihre Reihenfolge nicht mehr garantiert ist.</translation></message>
   <message><source>No message has a timestamp in the last ten minutes.</source>
     <translation>Keine Nachricht hat einen Zeitstempel aus den letzten zehn Minuten.</translation></message>
   <message><source>No message is beyond the new limit now. Messages that exceed it later are permanently deleted.</source>
     <translation>Derzeit liegt keine Nachricht jenseits der neuen Grenze. Nachrichten, die sie später überschreiten, werden endgültig gelöscht.</translation></message>
-  <message><source>No message is beyond the new limit now. The first ones reach it in %1, and are permanently deleted after that.</source>
-    <translation>Derzeit liegt keine Nachricht jenseits der neuen Grenze. Die ersten erreichen sie später (Restzeit: %1) und werden danach endgültig gelöscht.</translation></message>
+  <message><source>No message is beyond the new limit now. The first ones reach it in %1, and can be permanently deleted from then on.</source>
+    <translation>Derzeit überschreitet keine Nachricht die neue Grenze. Die ersten erreichen sie in %1 und können ab dann endgültig gelöscht werden.</translation></message>
   <message><source>No topic matches.</source>
     <translation>Kein Topic passt.</translation></message>
-  <message><source>Not counting replicas</source>
-    <translation>Ohne Replikate</translation></message>
-  <message><source>Offline</source>
-    <translation>Offline</translation></message>
   <message><source>Offsets on the leader's disk</source>
     <translation>Offsets auf der Festplatte des Leaders</translation></message>
   <message><source>Offsets that only remote storage has</source>
@@ -19674,8 +20593,6 @@
     <translation>PARTITION:OFFSET. Löscht die Nachrichten vor diesem Offset, mit PARTITION:end alle. Andere Partitionen bleiben unverändert.</translation></message>
   <message><source>Partition</source>
     <translation>Partition</translation></message>
-  <message><source>Partitions</source>
-    <translation>Partitionen</translation></message>
   <message><source>Producers</source>
     <translation>Producer</translation></message>
   <message><source>Producers with acks=all fail while fewer than %1 replicas are in sync.</source>
@@ -19688,8 +20605,6 @@
     <translation>%1 geleert</translation></message>
   <message><source>Remote offsets</source>
     <translation>Remote-Offsets</translation></message>
-  <message><source>Replicas</source>
-    <translation>Replikate</translation></message>
   <message><source>Reset settings of a group to their defaults</source>
     <translation>Einstellungen einer Gruppe auf den Standard zurücksetzen</translation></message>
   <message><source>Reset settings of brokers to their defaults</source>
@@ -19712,8 +20627,6 @@
     <translation>Einstellungen mit geheimen Werten, als NAME=VALUE-Zeilen im Format von Java-Properties.</translation></message>
   <message><source>Show a topic's partitions, settings and readers</source>
     <translation>Partitionen, Einstellungen und Leser eines Topics anzeigen</translation></message>
-  <message><source>Size</source>
-    <translation>Größe</translation></message>
   <message><source>Sizes count one replica, without remote storage. Messages are counted from offsets, which include transaction markers.</source>
     <translation>Größen zählen ein Replikat, ohne Remote-Speicher. Nachrichten werden anhand der Offsets gezählt, die auch Transaktionsmarker enthalten.</translation></message>
   <message><source>Sizes count only the brokers' disks. Kafka does not report remote sizes.</source>
@@ -19774,14 +20687,14 @@
     <translation>Das Topic und bis zu %1 werden endgültig gelöscht.</translation></message>
   <message><source>The topic will be permanently deleted.</source>
     <translation>Das Topic wird endgültig gelöscht.</translation></message>
-  <message><source>The topic, or several with commas between them.</source>
-    <translation>Das Topic oder mehrere, durch Kommas getrennt.</translation></message>
+  <message><source>The topic, a pattern such as 'test-*', or several with commas between them.</source>
+    <translation>Das Topic, ein Muster wie 'test-*' oder mehrere, durch Kommas getrennt.</translation></message>
   <message><source>The topic.</source>
     <translation>Das Topic.</translation></message>
-  <message><source>The topics to delete.</source>
-    <translation>Die zu löschenden Topics.</translation></message>
-  <message><source>The topics to purge.</source>
-    <translation>Die zu leerenden Topics.</translation></message>
+  <message><source>The topics to delete, or patterns such as 'test-*'.</source>
+    <translation>Die zu löschenden Topics oder Muster wie 'test-*'.</translation></message>
+  <message><source>The topics to purge, or patterns such as 'test-*'.</source>
+    <translation>Die zu leerenden Topics oder Muster wie 'test-*'.</translation></message>
   <message><source>There are no messages to delete.</source>
     <translation>Es gibt keine Nachrichten zu löschen.</translation></message>
   <message><source>There are no topics.</source>
@@ -19812,8 +20725,6 @@
     <translation>Topics</translation></message>
   <message><source>Turning off tiered storage permanently deletes the messages that are only in remote storage. They were not counted.</source>
     <translation>Das Abschalten von Tiered Storage löscht endgültig die Nachrichten, die nur im Remote-Speicher liegen. Sie wurden nicht gezählt.</translation></message>
-  <message><source>Under-replicated</source>
-    <translation>Unterrepliziert</translation></message>
   <message><source>Undo restores the previous values, but does not bring back removed messages.</source>
     <translation>Rückgängigmachen stellt die vorherigen Werte wieder her, bringt aber keine entfernten Nachrichten zurück.</translation></message>
   <message><source>Undo restores the previous values.</source>
@@ -19836,6 +20747,10 @@
     <translation>Mit nur einem Replikat gehen beim Verlust eines Brokers Nachrichten verloren.</translation></message>
   <message><source>Without options, it deletes all messages. Settings, committed offsets and messages that arrive after the plan was made are kept. A topic that is only compacted gets another policy during the purge, without retention limits.</source>
     <translation>Ohne Optionen werden alle Nachrichten gelöscht. Einstellungen, committete Offsets und Nachrichten, die nach dem Erstellen des Plans ankommen, bleiben. Ein Topic, das nur kompaktiert wird, erhält während des Leerens eine andere Policy ohne Retention-Limits.</translation></message>
+  <message><source>a broker has not listed its groups yet</source>
+    <translation>ein Broker hat seine Gruppen noch nicht aufgelistet</translation></message>
+  <message><source>a message has a timestamp in the future (%1)</source>
+    <translation>eine Nachricht hat einen Zeitstempel in der Zukunft (%1)</translation></message>
   <message><source>a name is missing</source>
     <translation>ein Name fehlt</translation></message>
   <message><source>a topic cannot be called %1</source>
@@ -19848,10 +20763,14 @@
     <translation>ein Topic braucht einen Namen</translation></message>
   <message><source>a topic with this name already exists</source>
     <translation>ein Topic mit diesem Namen gibt es bereits</translation></message>
+  <message><source>a topic with tiered storage cannot be compacted</source>
+    <translation>bei einem Topic mit Tiered Storage ist keine Compaction möglich</translation></message>
   <message><source>add partitions to %1</source>
     <translation>Partitionen zu %1 hinzufügen</translation></message>
   <message><source>all brokers</source>
     <translation>alle Broker</translation></message>
+  <message><source>all its messages have been deleted</source>
+    <translation>alle seine Nachrichten wurden gelöscht</translation></message>
   <message numerus="yes"><source>at least %n group(s)</source>
     <translation><numerusform>mindestens %n Gruppe</numerusform><numerusform>mindestens %n Gruppen</numerusform></translation></message>
   <message><source>broker %1</source>
@@ -19892,6 +20811,8 @@
     <translation>es beginnt jetzt bei %1</translation></message>
   <message><source>it was interrupted</source>
     <translation>der Vorgang wurde unterbrochen</translation></message>
+  <message><source>its newest messages have no values</source>
+    <translation>seine neuesten Nachrichten haben keine Werte</translation></message>
   <message><source>line %1 is not NAME=VALUE</source>
     <translation>Zeile %1 hat nicht die Form NAME=VALUE</translation></message>
   <message><source>no answer</source>
@@ -19906,6 +20827,8 @@
     <translation>es wurde keine Nachricht gelöscht, weil cleanup.policy für das Leeren nicht geändert werden konnte (%1)</translation></message>
   <message><source>none</source>
     <translation>keine</translation></message>
+  <message><source>none of its messages was fetched</source>
+    <translation>keine seiner Nachrichten wurde abgerufen</translation></message>
   <message><source>not all messages could be deleted (%1)</source>
     <translation>nicht alle Nachrichten konnten gelöscht werden (%1)</translation></message>
   <message><source>nothing yet</source>
@@ -19946,14 +20869,20 @@
     <translation>Standard des Brokers</translation></message>
   <message><source>the cleanup.policy of %1 has changed</source>
     <translation>die cleanup.policy von %1 hat sich geändert</translation></message>
+  <message><source>the cluster did not report the newest timestamp of each partition</source>
+    <translation>der Cluster hat nicht für jede Partition den neuesten Zeitstempel gemeldet</translation></message>
   <message><source>the entry does not say which topic, broker or group it is for</source>
     <translation>der Eintrag gibt nicht an, für welches Topic, welchen Broker oder welche Gruppe er gilt</translation></message>
+  <message><source>the group %1 could not be read (%2)</source>
+    <translation>die Gruppe %1 konnte nicht gelesen werden (%2)</translation></message>
   <message><source>the messages in %1 can be counted now</source>
     <translation>die Nachrichten in %1 lassen sich jetzt zählen</translation></message>
   <message><source>the messages were deleted, but %1</source>
     <translation>die Nachrichten wurden gelöscht, aber %1</translation></message>
   <message><source>the partition count is %1 and can only be increased</source>
     <translation>die Anzahl der Partitionen ist %1 und lässt sich nur erhöhen</translation></message>
+  <message><source>the schema registry has not answered</source>
+    <translation>die Schema Registry hat nicht geantwortet</translation></message>
   <message><source>the setting is given twice</source>
     <translation>die Einstellung ist doppelt angegeben</translation></message>
   <message><source>the settings could not be restored (%1), so %2 may still have %3. That deletes nothing. Change them back in this order: %4</source>
@@ -19972,10 +20901,14 @@
     <translation>dieses Topic gibt es nicht, oder dieser Anmeldung fehlt dafür die Berechtigung Describe</translation></message>
   <message><source>this value is a secret, so it cannot be an argument: write %1=VALUE into a file and pass it with --secrets-file</source>
     <translation>dieser Wert ist geheim und darf daher kein Argument sein: Schreiben Sie %1=VALUE in eine Datei und übergeben Sie sie mit --secrets-file</translation></message>
+  <message><source>tiered storage can be turned off only with remote.log.delete.on.disable=true, which deletes the remote messages; to keep them, set remote.log.copy.disable instead</source>
+    <translation>Tiered Storage lässt sich nur mit remote.log.delete.on.disable=true ausschalten, was die ausgelagerten Nachrichten löscht; um sie zu behalten, setzen Sie stattdessen remote.log.copy.disable</translation></message>
   <message><source>unknown</source>
     <translation>unbekannt</translation></message>
   <message><source>up to %1</source>
     <translation>bis zu %1</translation></message>
+  <message><source>without copying, %1 must equal %2 or be -2</source>
+    <translation>ohne Kopieren muss %1 gleich %2 oder -2 sein</translation></message>
   <message><source>write PARTITION:OFFSET, for example 0:1500 or 0:end</source>
     <translation>schreiben Sie PARTITION:OFFSET, zum Beispiel 0:1500 oder 0:end</translation></message>
   <message><source>write each setting as NAME=VALUE, for example retention.ms=2h</source>
@@ -20413,8 +21346,6 @@
     <translation>Das erste erscheint um %1 wieder.</translation></message>
   <message><source>They are muted until %1.</source>
     <translation>Sie sind bis %1 stummgeschaltet.</translation></message>
-  <message><source>an offset of %1 lies beyond the end of its partition</source>
-    <translation>ein Offset von %1 liegt hinter dem Ende seiner Partition</translation></message>
   <message><source>broker %1 cannot be checked (%2)</source>
     <translation>Broker %1 kann nicht geprüft werden (%2)</translation></message>
   <message><source>broker %1 does not report its disk space</source>
@@ -21159,6 +22090,8 @@
     <translation>%1-%2 lesen</translation></message>
   <message><source>read %1-%2 at %3</source>
     <translation>%1-%2 bei %3 lesen</translation></message>
+  <message><source>read messages</source>
+    <translation>Nachrichten lesen</translation></message>
   <message><source>read timestamps</source>
     <translation>Zeitstempel lesen</translation></message>
   <message><source>reassign partitions</source>
@@ -22653,18 +23586,32 @@
     <translation>%1 lokal</translation></message>
   <message><source>%1 or %2</source><comment>7 days or 1 GiB, whichever comes first</comment>
     <translation>%1 oder %2</translation></message>
+  <message><source>%1 or later</source><comment>3 days ago or later</comment>
+    <translation>%1 oder später</translation></message>
   <message><source>%1, %2</source><comment>compact, 7 days</comment>
     <translation>%1, %2</translation></message>
+  <message numerus="yes"><source>%Ln group(s)</source>
+    <translation><numerusform>%Ln Gruppe</numerusform><numerusform>%Ln Gruppen</numerusform></translation></message>
   <message><source>(all)</source>
     <translation>(alle)</translation></message>
   <message><source>Bytes in</source>
     <translation>Bytes ein</translation></message>
   <message><source>Estimated from offsets; too high after compaction and with transactions</source>
     <translation>Aus Offsets geschätzt; nach Compaction und mit Transaktionen zu hoch</translation></message>
+  <message><source>Format</source>
+    <translation>Format</translation></message>
+  <message><source>Groups may be missing because %1.</source>
+    <translation>Es können Gruppen fehlen. Grund: %1.</translation></message>
   <message><source>How long messages are retained (retention.ms, retention.bytes per partition), or the newest per key (cleanup.policy=compact)</source>
     <translation>Wie lange Nachrichten aufbewahrt werden (retention.ms, retention.bytes pro Partition), oder die neueste pro Key (cleanup.policy=compact)</translation></message>
   <message><source>Incoming messages in the last 15 minutes, each topic on its own scale</source>
     <translation>Eingehende Nachrichten der letzten 15 Minuten, jedes Topic mit eigener Skala</translation></message>
+  <message><source>Internal</source>
+    <translation>Intern</translation></message>
+  <message><source>It may have been written later, because %1.</source>
+    <translation>Möglicherweise wurde später noch geschrieben. Grund: %1.</translation></message>
+  <message><source>Last write</source>
+    <translation>Zuletzt geschrieben</translation></message>
   <message><source>Messages</source>
     <translation>Nachrichten</translation></message>
   <message><source>Messages in</source>
@@ -22673,10 +23620,14 @@
     <translation>Name</translation></message>
   <message><source>Not counting replicas or remote storage</source>
     <translation>Ohne Replikate und Remote-Speicher</translation></message>
+  <message><source>Offline</source>
+    <translation>Offline</translation></message>
   <message><source>Partitions</source>
     <translation>Partitionen</translation></message>
   <message><source>Prefix</source>
     <translation>Präfix</translation></message>
+  <message><source>Readers</source>
+    <translation>Leser</translation></message>
   <message><source>Recent</source>
     <translation>Verlauf</translation></message>
   <message><source>Replicas</source>
@@ -22687,10 +23638,26 @@
     <translation>Größe</translation></message>
   <message><source>State</source>
     <translation>Zustand</translation></message>
+  <message><source>The format of the newest values</source>
+    <translation>Das Format der neuesten Werte</translation></message>
+  <message><source>The groups that have offsets or members in the topic</source>
+    <translation>Die Gruppen, die im Topic Offsets oder Mitglieder haben</translation></message>
+  <message><source>The newest timestamp of a message</source>
+    <translation>Der neueste Zeitstempel einer Nachricht</translation></message>
   <message><source>Topics</source>
     <translation>Topics</translation></message>
+  <message><source>Under-replicated</source>
+    <translation>Unterrepliziert</translation></message>
   <message><source>compact</source>
     <translation>compact</translation></message>
+  <message><source>empty</source><comment>a topic without messages</comment>
+    <translation>leer</translation></message>
+  <message><source>just now</source>
+    <translation>gerade eben</translation></message>
+  <message><source>never</source>
+    <translation>nie</translation></message>
+  <message><source>no group</source>
+    <translation>keine Gruppe</translation></message>
 </context>
 <context>
   <name>models::workbench::Services</name>
@@ -22747,6 +23714,8 @@
     <translation>Zugriff</translation></message>
   <message><source>Add ACL</source>
     <translation>ACL hinzufügen</translation></message>
+  <message><source>Add the ACLs of a CSV file</source>
+    <translation>Die ACLs einer CSV-Datei hinzufügen</translation></message>
   <message><source>Allow or deny single operations</source>
     <translation>Einzelne Operationen erlauben oder verweigern</translation></message>
   <message><source>By principal</source>
@@ -22769,10 +23738,14 @@
     <translation>Geben Sie zuerst einen Principal und eine Ressource ein</translation></message>
   <message><source>Export</source>
     <translation>Exportieren</translation></message>
+  <message><source>Export ACLs</source>
+    <translation>ACLs exportieren</translation></message>
   <message><source>Filter the list</source>
     <translation>Liste filtern</translation></message>
   <message><source>Give access…</source>
     <translation>Zugriff geben…</translation></message>
+  <message><source>Import ACLs…</source>
+    <translation>ACLs importieren…</translation></message>
   <message><source>Let a user read or write a topic, and create its login if needed</source>
     <translation>Einem Benutzer Lese- oder Schreibzugriff auf ein Topic geben und bei Bedarf seine Anmeldung erstellen</translation></message>
   <message><source>List</source>
@@ -22809,8 +23782,8 @@
     <translation>Die ausgewählte ACL ersetzen</translation></message>
   <message><source>Samsa does not know this resource type</source>
     <translation>Samsa kennt diesen Ressourcentyp nicht</translation></message>
-  <message><source>Save the listed rows to a file</source>
-    <translation>Die aufgeführten Zeilen in einer Datei speichern</translation></message>
+  <message><source>Save the listed ACLs as CSV</source>
+    <translation>Die aufgelisteten ACLs als CSV speichern</translation></message>
   <message><source>Select a single ACL</source>
     <translation>Wählen Sie eine einzelne ACL aus</translation></message>
   <message><source>Select an ACL first</source>
@@ -22940,8 +23913,8 @@
     <translation>Als</translation></message>
   <message><source>Check access</source>
     <translation>Zugriff prüfen</translation></message>
-  <message><source>Enter a resource to see who is allowed to use it. Add a principal to see which ACL decides.</source>
-    <translation>Geben Sie eine Ressource ein, um zu sehen, wer sie nutzen darf. Ergänzen Sie einen Principal, um zu sehen, welche ACL entscheidet.</translation></message>
+  <message><source>Enter a name, or a pattern such as orders.*, to see who is allowed to use it. Add a principal to see which ACL decides.</source>
+    <translation>Geben Sie einen Namen oder ein Muster wie orders.* ein, um zu sehen, wer darauf zugreifen darf. Ergänzen Sie einen Principal, um zu sehen, welche ACL entscheidet.</translation></message>
   <message><source>Host</source>
     <translation>Host</translation></message>
   <message><source>Name of the resource</source>
@@ -23015,8 +23988,8 @@
     <translation>Plan anzeigen</translation></message>
   <message><source>This ACL already exists.</source>
     <translation>Diese ACL gibt es bereits.</translation></message>
-  <message><source>This matches only names that start with “*”. For all names choose “all names”.</source>
-    <translation>Das passt nur auf Namen, die mit „*“ beginnen. Wählen Sie für alle Namen „alle Namen“.</translation></message>
+  <message><source>This ACL cannot work: %1.</source>
+    <translation>Diese ACL kann nicht wirken: %1.</translation></message>
   <message><source>User:name, or User:* for everyone</source>
     <translation>User:Name, oder User:* für alle</translation></message>
   <message numerus="yes"><source>and %n more</source>
@@ -24068,6 +25041,8 @@
     <translation>Das ist der letzte rekonstruierte Wert.</translation></message>
   <message><source>Time axis</source>
     <translation>Zeitachse</translation></message>
+  <message><source>Where Samsa did not watch, the lines come from message timestamps and commits.</source>
+    <translation>Wo Samsa nicht beobachtet hat, stammen die Linien aus den Zeitstempeln der Nachrichten und aus Commits.</translation></message>
   <message><source>Zoom in</source>
     <translation>Vergrößern</translation></message>
   <message><source>Zoom out</source>
@@ -24089,6 +25064,8 @@
     <translation>Größter Rückstand: %1.</translation></message>
   <message><source>Problems: %1.</source>
     <translation>Probleme: %1.</translation></message>
+  <message><source>Review: %1.</source>
+    <translation>Prüfung: %1.</translation></message>
   <message><source>Traffic: %1.</source>
     <translation>Traffic: %1.</translation></message>
   <message><source>Unknown</source>
@@ -24104,6 +25081,8 @@
     <translation>Vollster Datenträger</translation></message>
   <message><source>Most behind</source>
     <translation>Größter Rückstand</translation></message>
+  <message><source>Review</source>
+    <translation>Prüfung</translation></message>
   <message><source>Show all %1</source>
     <translation>Alle %1 anzeigen</translation></message>
   <message><source>Show fewer</source>
@@ -26530,6 +27509,8 @@
     <translation>Keine Partitionen anzuzeigen</translation></message>
   <message><source>Open a group and select a partition first</source>
     <translation>Öffnen Sie zuerst eine Gruppe und wählen Sie eine Partition aus</translation></message>
+  <message><source>Open a group first</source>
+    <translation>Öffnen Sie zuerst eine Gruppe</translation></message>
   <message><source>Open the first unread message</source>
     <translation>Erste ungelesene Nachricht öffnen</translation></message>
   <message><source>Open the messages behind the lag</source>
@@ -26540,6 +27521,10 @@
     <translation>Topic öffnen</translation></message>
   <message><source>Remove member</source>
     <translation>Mitglied entfernen</translation></message>
+  <message><source>Save report…</source>
+    <translation>Bericht speichern…</translation></message>
+  <message><source>Save the diagnosis, the charts and the events as one HTML file</source>
+    <translation>Die Diagnose, die Diagramme und die Ereignisse als eine HTML-Datei speichern</translation></message>
   <message><source>Select a single member</source>
     <translation>Wählen Sie genau ein Mitglied aus</translation></message>
   <message><source>Show the message that the group is stuck on, or its hot partition</source>
@@ -26810,6 +27795,8 @@
 </context>
 <context>
   <name>ui::groups::TimelineCard</name>
+  <message><source>%1 (%2)</source>
+    <translation>%1 (%2)</translation></message>
   <message><source>Lag</source>
     <translation>Lag</translation></message>
   <message><source>Lag unknown</source>
@@ -30222,6 +31209,95 @@
     <translation>unbekannt</translation></message>
 </context>
 <context>
+  <name>ui::review::AcceptDialog</name>
+  <message><source>Accept</source>
+    <translation>Akzeptieren</translation></message>
+  <message><source>Accept this finding</source>
+    <translation>Diesen Befund akzeptieren</translation></message>
+  <message><source>Cancel</source>
+    <translation>Abbrechen</translation></message>
+  <message><source>It opens again if it gets worse.</source>
+    <translation>Er wird wieder geöffnet, wenn er sich verschlimmert.</translation></message>
+  <message><source>Reason</source>
+    <translation>Begründung</translation></message>
+  <message><source>Why is this acceptable?</source>
+    <translation>Warum ist das vertretbar?</translation></message>
+</context>
+<context>
+  <name>ui::review::FindingList</name>
+  <message><source>Findings</source>
+    <translation>Befunde</translation></message>
+  <message><source>Show %1 more</source>
+    <translation>%1 weitere anzeigen</translation></message>
+</context>
+<context>
+  <name>ui::review::FindingPanel</name>
+  <message><source>Evidence</source>
+    <translation>Belege</translation></message>
+  <message><source>Evidence and fix</source>
+    <translation>Belege und Behebung</translation></message>
+  <message><source>Found on %1</source>
+    <translation>Gefunden am %1</translation></message>
+  <message><source>The effect of the fix</source>
+    <translation>Die Wirkung der Behebung</translation></message>
+  <message><source>The fix</source>
+    <translation>Behebung</translation></message>
+</context>
+<context>
+  <name>ui::review::FindingRow</name>
+  <message><source>%1: %2</source>
+    <translation>%1: %2</translation></message>
+</context>
+<context>
+  <name>ui::review::ReviewPage</name>
+  <message><source>%1…</source>
+    <translation>%1…</translation></message>
+  <message><source>Accepted</source>
+    <translation>Akzeptiert</translation></message>
+  <message><source>Accepted %1</source>
+    <translation>Akzeptiert %1</translation></message>
+  <message><source>Accept…</source>
+    <translation>Akzeptieren…</translation></message>
+  <message><source>An accepted finding is not counted until it gets worse</source>
+    <translation>Ein akzeptierter Befund zählt nicht mit, bis er sich verschlimmert</translation></message>
+  <message><source>Choose a finding first</source>
+    <translation>Wählen Sie zuerst einen Befund</translation></message>
+  <message><source>Findings to show</source>
+    <translation>Anzuzeigende Befunde</translation></message>
+  <message><source>Fix the chosen finding. You see the plan first.</source>
+    <translation>Den gewählten Befund beheben. Sie sehen zuerst den Plan.</translation></message>
+  <message><source>Fix…</source>
+    <translation>Beheben…</translation></message>
+  <message><source>Open</source><comment>Findings that are not accepted</comment>
+    <translation>Offen</translation></message>
+  <message><source>Read the cluster again, and repeat all checks</source>
+    <translation>Den Cluster erneut lesen und alle Prüfpunkte wiederholen</translation></message>
+  <message><source>Reopen</source>
+    <translation>Wieder öffnen</translation></message>
+  <message><source>Review</source>
+    <translation>Prüfung</translation></message>
+  <message><source>Review again</source>
+    <translation>Erneut prüfen</translation></message>
+  <message><source>Reviewed at %1</source>
+    <translation>Geprüft: %1</translation></message>
+  <message><source>Reviewing %1</source>
+    <translation>%1 wird geprüft</translation></message>
+  <message><source>Reviewing again…</source>
+    <translation>Wird erneut geprüft…</translation></message>
+  <message><source>Samsa cannot fix this finding</source>
+    <translation>Samsa kann diesen Befund nicht beheben</translation></message>
+  <message><source>Save report…</source>
+    <translation>Bericht speichern…</translation></message>
+  <message><source>Save the findings and their evidence as one HTML file</source>
+    <translation>Die Befunde und ihre Belege als eine HTML-Datei speichern</translation></message>
+  <message><source>The cluster has not been reviewed yet</source>
+    <translation>Der Cluster wurde noch nicht geprüft</translation></message>
+  <message><source>The cluster is not connected</source>
+    <translation>Der Cluster ist nicht verbunden</translation></message>
+  <message><source>What was checked</source>
+    <translation>Was geprüft wurde</translation></message>
+</context>
+<context>
   <name>ui::schemas::CellTable</name>
   <message><source>Copy row</source>
     <translation>Zeile kopieren</translation></message>
@@ -31658,6 +32734,73 @@
     <translation>„Gelesen“ heißt, dass die Gruppe einen späteren Offset committet hatte</translation></message>
 </context>
 <context>
+  <name>ui::state::ComparePage</name>
+  <message><source>%1 gets the topic's partitions and settings from %2.</source>
+    <translation>%1 erhält die Partitionen und Einstellungen des Topics von %2.</translation></message>
+  <message><source>Add a connection, or start a local cluster.</source>
+    <translation>Fügen Sie eine Verbindung hinzu, oder starten Sie einen lokalen Cluster.</translation></message>
+  <message><source>Also promote its ACLs</source>
+    <translation>Auch seine ACLs übertragen</translation></message>
+  <message><source>Also promote its schemas</source>
+    <translation>Auch seine Schemas übertragen</translation></message>
+  <message><source>As many as on %1, if %2 has enough brokers</source>
+    <translation>So viele wie auf %1, falls %2 genug Broker hat</translation></message>
+  <message><source>Automatic</source>
+    <translation>Automatisch</translation></message>
+  <message><source>Choose a cluster</source>
+    <translation>Cluster wählen</translation></message>
+  <message><source>Choose the cluster that has what this one should get.</source>
+    <translation>Wählen Sie den Cluster, der hat, was dieser erhalten soll.</translation></message>
+  <message><source>Compare clusters</source>
+    <translation>Cluster vergleichen</translation></message>
+  <message><source>Compare the clusters first</source>
+    <translation>Vergleichen Sie zuerst die Cluster</translation></message>
+  <message><source>Compare with</source>
+    <translation>Vergleichen mit</translation></message>
+  <message><source>Comparing with %1</source>
+    <translation>Vergleich mit %1 läuft</translation></message>
+  <message><source>Filter, such as test-*</source>
+    <translation>Filter, z. B. test-*</translation></message>
+  <message><source>No cluster is chosen</source>
+    <translation>Kein Cluster gewählt</translation></message>
+  <message><source>No differences</source>
+    <translation>Keine Unterschiede</translation></message>
+  <message><source>No differences were found</source>
+    <translation>Keine Unterschiede gefunden</translation></message>
+  <message><source>Nothing matches the filter.</source>
+    <translation>Nichts passt zum Filter.</translation></message>
+  <message><source>Pair topics by name, not with their copies</source>
+    <translation>Topics nach Namen zuordnen, nicht ihren Kopien</translation></message>
+  <message><source>Promote %1</source>
+    <translation>%1 übertragen</translation></message>
+  <message><source>Promote from this cluster to the other one instead</source>
+    <translation>Stattdessen von diesem Cluster auf den anderen übertragen</translation></message>
+  <message><source>Promote…</source>
+    <translation>Übertragen…</translation></message>
+  <message><source>Remove the settings that only this cluster sets</source>
+    <translation>Einstellungen entfernen, die nur dieser Cluster setzt</translation></message>
+  <message><source>Replicas</source>
+    <translation>Replikate</translation></message>
+  <message><source>Select a row</source>
+    <translation>Wählen Sie eine Zeile aus</translation></message>
+  <message><source>Show the plan that removes the selected difference</source>
+    <translation>Den Plan anzeigen, der den ausgewählten Unterschied beseitigt</translation></message>
+  <message><source>Summary</source>
+    <translation>Zusammenfassung</translation></message>
+  <message><source>Swap the clusters</source>
+    <translation>Cluster tauschen</translation></message>
+  <message><source>The clusters could not be compared</source>
+    <translation>Die Cluster konnten nicht verglichen werden</translation></message>
+  <message><source>There is no other cluster</source>
+    <translation>Es gibt keinen anderen Cluster</translation></message>
+  <message><source>There is nothing to promote.</source>
+    <translation>Es gibt nichts zu übertragen.</translation></message>
+  <message><source>This difference cannot be promoted</source>
+    <translation>Dieser Unterschied lässt sich nicht übertragen</translation></message>
+  <message><source>What could be read matches.</source>
+    <translation>Was gelesen werden konnte, stimmt überein.</translation></message>
+</context>
+<context>
   <name>ui::state::CompareView</name>
   <message><source>%1 cannot be read: %2</source>
     <translation>%1 kann nicht gelesen werden: %2</translation></message>
@@ -31707,6 +32850,45 @@
     <translation>Was die Datei nicht aufführt, bleibt erhalten.</translation></message>
   <message><source>it is not a regular file, or it is too large</source>
     <translation>sie ist keine reguläre Datei oder zu groß</translation></message>
+</context>
+<context>
+  <name>ui::state::ComparisonTable</name>
+  <message><source>%1: %2</source>
+    <translation>%1: %2</translation></message>
+  <message><source>ACL</source>
+    <translation>ACL</translation></message>
+  <message><source>Action</source>
+    <translation>Aktion</translation></message>
+  <message><source>Defaults</source>
+    <translation>Standardwerte</translation></message>
+  <message><source>Differences</source>
+    <translation>Unterschiede</translation></message>
+  <message><source>Kind</source>
+    <translation>Art</translation></message>
+  <message><source>Name</source>
+    <translation>Name</translation></message>
+  <message><source>Promote back…</source>
+    <translation>Zurückübertragen…</translation></message>
+  <message><source>Promote…</source>
+    <translation>Übertragen…</translation></message>
+  <message><source>Schema</source>
+    <translation>Schema</translation></message>
+  <message><source>Source</source>
+    <translation>Quelle</translation></message>
+  <message><source>Target</source>
+    <translation>Ziel</translation></message>
+  <message><source>The cluster</source>
+    <translation>Der Cluster</translation></message>
+  <message><source>Topic</source>
+    <translation>Topic</translation></message>
+  <message><source>missing</source>
+    <translation>fehlt</translation></message>
+  <message><source>not set</source>
+    <translation>nicht gesetzt</translation></message>
+  <message><source>present</source>
+    <translation>vorhanden</translation></message>
+  <message><source>unknown</source>
+    <translation>unbekannt</translation></message>
 </context>
 <context>
   <name>ui::state::ExportView</name>
@@ -31828,12 +33010,18 @@
     <translation>ACL %1</translation></message>
   <message><source>Cannot be applied</source>
     <translation>Nicht anwendbar</translation></message>
+  <message><source>Compare topics, settings, ACLs and schemas, and promote them to %1 one by one.</source>
+    <translation>Vergleichen Sie Topics, Einstellungen, ACLs und Schemas, und übertragen Sie sie einzeln auf %1.</translation></message>
   <message><source>Connector %1</source>
     <translation>Connector %1</translation></message>
   <message><source>Does %1 match %2?</source>
     <translation>Stimmt %1 mit %2 überein?</translation></message>
   <message><source>Does %1 match your file?</source>
     <translation>Stimmt %1 mit Ihrer Datei überein?</translation></message>
+  <message><source>How does %1 differ from %2?</source>
+    <translation>Wie unterscheidet sich %1 von %2?</translation></message>
+  <message><source>How does %1 differ from another cluster?</source>
+    <translation>Wie unterscheidet sich %1 von einem anderen Cluster?</translation></message>
   <message><source>Keep the setup of %1 in a file</source>
     <translation>Die Konfiguration von %1 in einer Datei festhalten</translation></message>
   <message><source>No difference was found between %1 and %2</source>
@@ -31842,6 +33030,8 @@
     <translation>Nicht in der Datei</translation></message>
   <message><source>Only a part of %1 can be exported</source>
     <translation>Nur ein Teil von %1 lässt sich exportieren</translation></message>
+  <message><source>Promoting a row gives %1 what %2 has.</source>
+    <translation>Wenn Sie eine Zeile übertragen, erhält %1, was %2 hat.</translation></message>
   <message><source>Quota of %1</source>
     <translation>Quota von %1</translation></message>
   <message><source>Save the export in Git. Later, compare a cluster with the file to see what has changed, or apply the file to set up another cluster. An export contains no messages and no passwords.</source>
@@ -32033,6 +33223,8 @@
     <translation>Löschen nach</translation></message>
   <message><source>Delete old messages</source>
     <translation>Alte Nachrichten löschen</translation></message>
+  <message><source>Kafka refuses this: %1.</source>
+    <translation>Kafka lehnt das ab: %1.</translation></message>
   <message><source>Keep old values at least</source>
     <translation>Alte Werte mindestens behalten</translation></message>
   <message><source>Keep the latest for each key</source>

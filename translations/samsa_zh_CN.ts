@@ -9,8 +9,6 @@
     <translation><numerusform> 拒绝优先于 %n 条允许此操作的 ACL。</numerusform></translation></message>
   <message><source> From %1 it is allowed.</source>
     <translation> 来自 %1 时允许。</translation></message>
-  <message><source> No ACL exists for it, so everyone is allowed if the brokers run with allow.everyone.if.no.acl.found=true.</source>
-    <translation> 该资源没有任何 ACL，因此若 Broker 以 allow.everyone.if.no.acl.found=true 运行，则允许所有人访问。</translation></message>
   <message><source> Not from %1.</source>
     <translation> 来自 %1 的除外。</translation></message>
   <message numerus="yes"><source> and %n more</source>
@@ -23,8 +21,6 @@
     <translation>%1 %2 对 %4 执行 %3</translation></message>
   <message><source>%1 %2… (prefix)</source><comment>a resource type, a name's beginning</comment>
     <translation>%1 %2…（前缀）</translation></message>
-  <message><source>%1 (from some hosts)</source>
-    <translation>%1（来自部分主机）</translation></message>
   <message><source>%1 ACLs</source>
     <translation>%1 条 ACL</translation></message>
   <message numerus="yes"><source>%1 and %n more</source>
@@ -49,14 +45,22 @@
     <translation>%1 只有自己的 ACL。读取权限还涵盖所有消费者组，写入权限还涵盖所有事务 ID。</translation></message>
   <message><source>%1 is a super user, so the new login may do everything.</source>
     <translation>%1 是超级用户，因此新的登录身份可执行所有操作。</translation></message>
+  <message><source>%1 is a super user.</source>
+    <translation>%1 是超级用户。</translation></message>
+  <message><source>%1 is allowed, because the brokers allow everyone where no ACL exists.</source>
+    <translation>%1 被允许，因为在没有 ACL 的地方，Broker 允许所有人访问。</translation></message>
   <message><source>%1 is not listed yet</source>
     <translation>%1 尚未列出</translation></message>
+  <message><source>%1 is “%2”, but must be one of %3</source>
+    <translation>%1 为“%2”，但必须是以下之一：%3</translation></message>
   <message><source>%1 iterations</source>
     <translation>%1 次迭代</translation></message>
   <message><source>%1 loses %2 %3.</source><comment>principal, operations, on what</comment>
     <translation>%1 失去%3 的 %2 权限。</translation></message>
   <message><source>%1 manages these users and chooses their mechanisms.</source>
     <translation>这些用户由 %1 管理，其机制也由它选择。</translation></message>
+  <message><source>%1 matches no client</source>
+    <translation>%1 不匹配任何客户端</translation></message>
   <message><source>%1 on %2</source><comment>operation, resource</comment>
     <translation>对 %2 的 %1</translation></message>
   <message><source>%1 on %2</source><comment>principal, resource</comment>
@@ -113,6 +117,8 @@
     <translation><numerusform>%n 个主体</numerusform></translation></message>
   <message numerus="yes"><source>%n resource(s)</source>
     <translation><numerusform>%n 个资源</numerusform></translation></message>
+  <message><source>--%1 belongs to the preset streams</source>
+    <translation>--%1 属于预设 streams</translation></message>
   <message><source>--grant does not take --%1</source>
     <translation>--grant 不接受 --%1</translation></message>
   <message><source>--grant needs a user and --topic</source>
@@ -123,16 +129,14 @@
     <translation>1 条 ACL</translation></message>
   <message><source>A consumer also needs Read on its group. The ACLs allow that for %1.</source>
     <translation>消费者还需要对其组的 Read 权限。ACL 已允许以下组：%1。</translation></message>
-  <message><source>A star is a wildcard only on its own. To match the beginning of names, use a prefix without it.</source>
-    <translation>星号只有单独使用时才是通配符。要匹配名称的开头，请使用不带星号的前缀。</translation></message>
   <message><source>A super user needs no ACL.</source>
     <translation>超级用户不需要 ACL。</translation></message>
+  <message><source>A table with the columns %1.</source>
+    <translation>包含以下列的表格：%1。</translation></message>
   <message><source>ACLs</source>
     <translation>ACL</translation></message>
   <message><source>ACLs decide what the user may do.</source>
     <translation>该用户可执行的操作由 ACL 决定。</translation></message>
-  <message><source>Access</source>
-    <translation>访问权限</translation></message>
   <message><source>Add ACL</source>
     <translation>添加 ACL</translation></message>
   <message><source>Add ACL for %1</source>
@@ -141,6 +145,8 @@
     <translation>添加 ACL</translation></message>
   <message><source>Add ACLs for %1</source>
     <translation>为 %1 添加 ACL</translation></message>
+  <message><source>Add ACLs from a CSV file</source>
+    <translation>从 CSV 文件添加 ACL</translation></message>
   <message><source>Add a SCRAM user, or change its password</source>
     <translation>添加 SCRAM 用户或更改其密码</translation></message>
   <message><source>Add a user with a generated password, or replace its password</source>
@@ -155,8 +161,8 @@
     <translation>已添加用户 %1</translation></message>
   <message><source>Aiven and OVHcloud generate the password themselves; elsewhere Samsa does. It is printed once, and is neither stored nor written to the history.</source>
     <translation>Aiven 和 OVHcloud 会自行生成密码，其他情况下由 Samsa 生成。密码只输出一次，既不保存，也不写入历史。</translation></message>
-  <message><source>All other clients</source>
-    <translation>所有其他客户端</translation></message>
+  <message><source>All names are prefixes. Without this, orders-* is a prefix, and * stands for all.</source>
+    <translation>所有名称均为前缀。不使用此选项时，orders-* 是前缀，* 表示全部。</translation></message>
   <message><source>Allow</source>
     <translation>允许</translation></message>
   <message><source>Can be undone.</source>
@@ -189,8 +195,6 @@
     <translation>提交偏移量</translation></message>
   <message><source>Create login and give access</source>
     <translation>创建登录身份并授权</translation></message>
-  <message><source>Deciding ACL</source>
-    <translation>起决定作用的 ACL</translation></message>
   <message numerus="yes"><source>Delete %n user(s)</source>
     <translation><numerusform>删除 %n 个用户</numerusform></translation></message>
   <message><source>Delete ACL</source>
@@ -217,16 +221,16 @@
     <translation>已删除用户 %1</translation></message>
   <message><source>Deny</source>
     <translation>拒绝</translation></message>
-  <message><source>Each topic needs an ACL of its own.</source>
-    <translation>每个主题都需要单独的 ACL。</translation></message>
+  <message><source>Each row is one ACL. samsa acl import reads such a file.</source>
+    <translation>每行是一条 ACL。samsa acl import 可读取此类文件。</translation></message>
   <message><source>Edit ACL</source>
     <translation>编辑 ACL</translation></message>
   <message><source>Edit ACL of %1</source>
     <translation>编辑 %1 的 ACL</translation></message>
   <message><source>Edited the ACLs of %1</source>
     <translation>已编辑 %1 的 ACL</translation></message>
-  <message><source>Except from</source>
-    <translation>例外来源</translation></message>
+  <message><source>File</source>
+    <translation>文件</translation></message>
   <message><source>Find the topic's partitions</source>
     <translation>查找主题的分区</translation></message>
   <message><source>Gains access.</source>
@@ -245,12 +249,30 @@
     <translation>主机</translation></message>
   <message><source>How often the password is hashed.</source>
     <translation>密码的哈希次数。</translation></message>
+  <message><source>It adds the ACLs that the cluster lacks, and deletes none.</source>
+    <translation>添加集群缺少的 ACL，不删除任何 ACL。</translation></message>
+  <message><source>It is running and will stop, unless it logs in as a super user or as %1.</source>
+    <translation>该组正在运行，除非以超级用户或 %1 的身份登录，否则将会停止。</translation></message>
+  <message><source>It is running and will stop, unless it logs in as a super user.</source>
+    <translation>该组正在运行，除非以超级用户身份登录，否则将会停止。</translation></message>
+  <message><source>It is running, and will stop if it logs in as %1.</source>
+    <translation>该组正在运行，如果以 %1 的身份登录，则将会停止。</translation></message>
+  <message><source>It is running. If it logs in as %1, it will stop when it next connects.</source>
+    <translation>该组正在运行。如果以 %1 的身份登录，将在下次连接时停止。</translation></message>
   <message><source>Iterations</source>
     <translation>迭代次数</translation></message>
   <message><source>Join the group</source>
     <translation>加入组</translation></message>
   <message><source>Kafka accepts between %1 and %2 iterations</source>
     <translation>Kafka 接受的迭代次数为 %1 到 %2</translation></message>
+  <message><source>Kafka knows %1 as %2</source>
+    <translation>Kafka 将 %1 识别为 %2</translation></message>
+  <message><source>Kafka knows %1 as %2, so the ACL gets that name.</source>
+    <translation>Kafka 将 %1 识别为 %2，因此 ACL 将使用该名称。</translation></message>
+  <message><source>Kafka writes the address %1 as %2</source>
+    <translation>Kafka 将地址 %1 写作 %2</translation></message>
+  <message><source>Kafka writes the address %1 as %2, so the ACL gets that host.</source>
+    <translation>Kafka 将地址 %1 写作 %2，因此 ACL 将使用该主机。</translation></message>
   <message><source>List ACLs</source>
     <translation>列出 ACL</translation></message>
   <message><source>List SCRAM users</source>
@@ -273,8 +295,6 @@
     <translation>此后以 %1 通过 %2 登录需要使用新密码。</translation></message>
   <message><source>No ACL allows %1 %2 on %3%4, so it is denied unless that is a super user.</source><comment>principal, operation, resource, from where</comment>
     <translation>没有 ACL 允许 %1 对 %3%4 执行 %2，因此除非它是超级用户，否则会被拒绝。</translation></message>
-  <message><source>No ACL allows it.</source>
-    <translation>没有 ACL 允许此操作。</translation></message>
   <message><source>No ACL decides.</source>
     <translation>没有起决定作用的 ACL。</translation></message>
   <message><source>No ACL exists for it, so everyone is allowed if the brokers run with allow.everyone.if.no.acl.found=true.</source>
@@ -283,10 +303,6 @@
     <translation>未找到 ACL。</translation></message>
   <message><source>No existing resource matches %1.</source>
     <translation>没有现有资源与 %1 匹配。</translation></message>
-  <message><source>No topic can be named “%1”, so this ACL will match nothing.</source>
-    <translation>主题不能命名为“%1”，因此此 ACL 不会匹配任何内容。</translation></message>
-  <message><source>No topic name can begin with “%1”, so this ACL will match nothing.</source>
-    <translation>主题名称不能以“%1”开头，因此此 ACL 不会匹配任何内容。</translation></message>
   <message><source>Nobody's access changes.</source>
     <translation>没有人的访问权限会改变。</translation></message>
   <message numerus="yes"><source>Not checked for %n principal(s): too many names match.</source>
@@ -309,6 +325,8 @@
     <translation>权限</translation></message>
   <message><source>Principal</source>
     <translation>主体</translation></message>
+  <message><source>Print all ACLs as CSV</source>
+    <translation>以 CSV 格式输出所有 ACL</translation></message>
   <message><source>Read messages</source>
     <translation>读取消息</translation></message>
   <message><source>Read on a topic is not enough for a consumer in a group: it also needs Read on its group, and the ACLs let %1 join none.</source>
@@ -319,6 +337,8 @@
     <translation>移除该主体在所有资源上的 ACL，包括拒绝类 ACL。</translation></message>
   <message><source>Resource</source>
     <translation>资源</translation></message>
+  <message><source>Samsa could not check all running groups: %1.</source>
+    <translation>Samsa 未能检查所有运行中的组：%1。</translation></message>
   <message><source>Samsa could not list the users: %1</source>
     <translation>Samsa 无法列出用户：%1</translation></message>
   <message><source>Show ACLs</source>
@@ -327,12 +347,16 @@
     <translation>显示用户</translation></message>
   <message><source>So far %1 has this access only from %2. The new ACLs allow every host.</source>
     <translation>目前 %1 只能从 %2 进行此访问。新的 ACL 允许所有主机。</translation></message>
+  <message><source>Some of these names have no ACL, so everyone is allowed there if the brokers run with allow.everyone.if.no.acl.found=true.</source>
+    <translation>其中部分名称没有 ACL，因此如果 Broker 以 allow.everyone.if.no.acl.found=true 运行，所有人都可访问这些名称。</translation></message>
   <message><source>Super users have full access too. The brokers do not report who they are: see super.users in their configuration files.</source>
     <translation>超级用户也拥有完全访问权限。Broker 不报告超级用户是谁：请查看其配置文件中的 super.users。</translation></message>
   <message><source>Super users have full access, whatever the ACLs say: %1.</source>
     <translation>无论 ACL 如何，超级用户都拥有完全访问权限：%1。</translation></message>
-  <message><source>The ACLs apply only to clients at this IP address.</source>
-    <translation>这些 ACL 仅适用于此 IP 地址的客户端。</translation></message>
+  <message><source>Text</source>
+    <translation>文本</translation></message>
+  <message><source>The ACLs apply only to clients at this IP address or, from Kafka 4.4 on, in this subnet.</source>
+    <translation>这些 ACL 仅适用于来自此 IP 地址的客户端；从 Kafka 4.4 起也可指定子网。</translation></message>
   <message><source>The ACLs deny instead of allowing.</source>
     <translation>这些 ACL 表示拒绝而非允许。</translation></message>
   <message><source>The ACLs that this kind of client needs, instead of --operation.</source>
@@ -359,10 +383,6 @@
     <translation>第一个列表包含 %1 自有 ACL 授予的权限。</translation></message>
   <message><source>The generated password is shown once. Samsa does not store it.</source>
     <translation>生成的密码只显示一次。Samsa 不会保存它。</translation></message>
-  <message><source>The name begins or ends with a space.</source>
-    <translation>名称以空格开头或结尾。</translation></message>
-  <message><source>The names are prefixes. Without this, the name * stands for all.</source>
-    <translation>名称为前缀。否则，名称 * 表示全部。</translation></message>
   <message><source>The new login</source>
     <translation>新的登录身份</translation></message>
   <message><source>The new password.</source>
@@ -371,12 +391,12 @@
     <translation>对每个资源的操作。</translation></message>
   <message><source>The operation to check. By default, each one.</source>
     <translation>要检查的操作。默认检查每一项。</translation></message>
+  <message numerus="yes"><source>The other names have %n more answer(s).</source>
+    <translation><numerusform>其余名称还有 %n 种结果。</numerusform></translation></message>
   <message><source>The password and the certificate are deleted.</source>
     <translation>密码和证书将被删除。</translation></message>
   <message><source>The password is deleted.</source>
     <translation>密码将被删除。</translation></message>
-  <message><source>The prefix * matches only names that start with a star. To match all names, use the exact name *.</source>
-    <translation>前缀 * 仅匹配以星号开头的名称。要匹配所有名称，请使用精确名称 *。</translation></message>
   <message><source>The principal to check: alice, or User:alice.</source>
     <translation>要检查的主体：alice 或 User:alice。</translation></message>
   <message><source>The resource is the cluster itself.</source>
@@ -407,20 +427,20 @@
     <translation>无。</translation></message>
   <message><source>There is no topic %1, or this login is not allowed to describe it. The ACLs will not let %2 create it.</source>
     <translation>主题 %1 不存在，或此登录身份无权查看其信息。这些 ACL 不允许 %2 创建该主题。</translation></message>
-  <message><source>They lose access to %1.</source>
-    <translation>它们将失去对 %1 的访问权限。</translation></message>
+  <message numerus="yes"><source>This can stop %n running group(s): %1.</source>
+    <translation><numerusform>这可能使 %n 个运行中的组停止：%1。</numerusform></translation></message>
   <message><source>This is the first ACL for %1. If the brokers run with allow.everyone.if.no.acl.found=true, everyone else loses access.</source>
     <translation>这是 %1 的第一条 ACL。若 Broker 以 allow.everyone.if.no.acl.found=true 运行，其他所有人都将失去访问权限。</translation></message>
   <message><source>This is the first ACL for %1. The brokers allow everyone only where no ACL exists, so everyone else loses access, except super users.</source>
     <translation>这是 %1 的第一条 ACL。Broker 只在没有 ACL 时允许所有人访问，因此除超级用户外，其他人都将失去访问权限。</translation></message>
+  <message><source>This is the last ACL for %1. The brokers allow everyone where no ACL exists, so everyone gains access.</source>
+    <translation>这是 %1 的最后一条 ACL。在没有 ACL 的地方，Broker 允许所有人访问，因此所有人都将获得访问权限。</translation></message>
   <message><source>This principal does not log in with a password.</source>
     <translation>此主体不使用密码登录。</translation></message>
   <message><source>This will change what %1 may do.</source>
     <translation>这将改变 %1 可执行的操作。</translation></message>
   <message><source>Topic</source>
     <translation>主题</translation></message>
-  <message><source>Topic names have up to 249 letters, digits, dots, underscores and hyphens.</source>
-    <translation>主题名称最多由 249 个字母、数字、点、下划线和连字符组成。</translation></message>
   <message><source>Use idempotence</source>
     <translation>使用幂等性</translation></message>
   <message><source>Use transactions</source>
@@ -431,16 +451,18 @@
     <translation>用户</translation></message>
   <message><source>Users that log in by other means, such as PLAIN or a certificate, are not stored in Kafka.</source>
     <translation>通过其他方式（如 PLAIN 或证书）登录的用户不存储在 Kafka 中。</translation></message>
-  <message><source>Verdict</source>
-    <translation>结论</translation></message>
   <message><source>Whose ACLs: alice, User:alice, or User:* for everyone.</source>
     <translation>ACL 所属的主体：alice、User:alice，或表示所有人的 User:*。</translation></message>
   <message><source>With a principal or a resource, it lists the ACLs that apply to it, including those for everyone, for all names and for prefixes.</source>
     <translation>指定主体或资源时，列出适用于它的 ACL，包括针对所有人、所有名称和前缀的 ACL。</translation></message>
-  <message><source>With a principal, it shows which ACL decides each operation on a resource; with --operation too, the check fails unless that is allowed. Without a principal, it shows who may use the resource.</source>
-    <translation>指定主体时，显示资源上的每项操作由哪条 ACL 决定；若同时指定 --operation，则该操作未被允许时检查失败。未指定主体时，显示谁可以使用该资源。</translation></message>
+  <message><source>With a principal, it shows which ACL decides each operation on a resource; with --operation too, the check fails unless that is allowed. Without a principal, it shows who may use the resource. A name such as payments.* asks about all names that it matches, now or later.</source>
+    <translation>指定主体时，显示资源上的每个操作由哪条 ACL 决定；若同时指定 --operation，则该操作不被允许时检查失败。不指定主体时，显示谁可以使用该资源。payments.* 这样的名称会查询现在或将来与之匹配的所有名称。</translation></message>
   <message><source>With a producer's preset: include IdempotentWrite, which Kafka before 2.8 asks for.</source>
     <translation>用于生产者预设：包含 Kafka 2.8 之前版本要求的 IdempotentWrite。</translation></message>
+  <message><source>With the preset streams: a topic to which the application writes.</source>
+    <translation>用于预设 streams：应用写入的主题。</translation></message>
+  <message><source>With the preset streams: the application.id. The application reads --topic.</source>
+    <translation>用于预设 streams：application.id。应用读取 --topic 指定的主题。</translation></message>
   <message><source>Without --operation or --preset, it removes the principal's ACLs on the resource for every operation.</source>
     <translation>未指定 --operation 或 --preset 时，将移除该主体在此资源上所有操作的 ACL。</translation></message>
   <message><source>Write messages</source>
@@ -459,8 +481,10 @@
     <translation>预设自带允许的操作，请去掉 --operation 和 --deny</translation></message>
   <message><source>a principal is a type and a name: User:alice</source>
     <translation>主体由类型和名称组成：User:alice</translation></message>
-  <message><source>a star would cover all names; to allow that much, write single ACLs</source>
-    <translation>星号会涵盖所有名称；如需如此大的权限，请逐条编写 ACL</translation></message>
+  <message><source>a quote is not closed, or text follows it</source>
+    <translation>引号未闭合，或引号后还有文本</translation></message>
+  <message><source>a star would cover many names; to allow that much, write single ACLs</source>
+    <translation>星号会涵盖许多名称；如需允许这么大的范围，请逐条添加 ACL</translation></message>
   <message><source>a user needs a name</source>
     <translation>用户需要名称</translation></message>
   <message><source>all these ACLs already exist</source>
@@ -469,6 +493,8 @@
     <translation>允许</translation></message>
   <message><source>allowed as a super user</source>
     <translation>作为超级用户被允许</translation></message>
+  <message><source>allowed, as no ACL exists</source>
+    <translation>因没有 ACL 而被允许</translation></message>
   <message><source>an ACL needs a host, or * for all</source>
     <translation>ACL 需要主机，或用 * 表示全部</translation></message>
   <message><source>an ACL needs a resource name, or * for all</source>
@@ -487,6 +513,8 @@
     <translation>删除用户 %1</translation></message>
   <message><source>denied</source>
     <translation>拒绝</translation></message>
+  <message><source>each topic needs an ACL of its own</source>
+    <translation>每个主题需要单独的 ACL</translation></message>
   <message><source>either name a resource, such as --topic orders, or use --all</source>
     <translation>请指定资源（例如 --topic orders），或使用 --all</translation></message>
   <message><source>enter a user and a topic</source>
@@ -497,8 +525,16 @@
     <translation>所有人</translation></message>
   <message><source>exact</source>
     <translation>精确</translation></message>
+  <message><source>from some hosts</source>
+    <translation>来自部分主机</translation></message>
   <message><source>give access</source>
     <translation>授权</translation></message>
+  <message><source>groups without an ACL</source>
+    <translation>没有 ACL 的组</translation></message>
+  <message><source>import ACLs</source>
+    <translation>导入 ACL</translation></message>
+  <message><source>in row %1, %2</source>
+    <translation>第 %1 行：%2</translation></message>
   <message><source>it no longer exists: %1</source>
     <translation>已不存在：%1</translation></message>
   <message><source>matches no group</source>
@@ -511,6 +547,8 @@
     <translation>请指定资源，例如 --topic orders</translation></message>
   <message><source>name one resource, such as --topic orders</source>
     <translation>请指定一个资源，例如 --topic orders</translation></message>
+  <message><source>new names in %1</source>
+    <translation>匹配 %1 的新名称</translation></message>
   <message><source>no ACL</source>
     <translation>无 ACL</translation></message>
   <message><source>no ACL allows it</source>
@@ -519,10 +557,18 @@
     <translation>不缺少任何 ACL 或登录身份</translation></message>
   <message><source>no ACL was specified</source>
     <translation>未指定 ACL</translation></message>
+  <message><source>no client is “%1”, because all principals of this cluster begin with User:</source>
+    <translation>没有客户端是“%1”，因为此集群的所有主体都以 User: 开头</translation></message>
   <message><source>no login</source>
     <translation>无登录身份</translation></message>
   <message><source>no mechanism was specified</source>
     <translation>未指定机制</translation></message>
+  <message><source>no row names the columns %1</source>
+    <translation>没有任何一行包含列名 %1</translation></message>
+  <message><source>no topic can be named “%1”</source>
+    <translation>主题不能命名为“%1”</translation></message>
+  <message><source>no topic name can begin with “%1”</source>
+    <translation>主题名称不能以“%1”开头</translation></message>
   <message><source>nobody</source>
     <translation>无人</translation></message>
   <message><source>not known</source>
@@ -531,6 +577,8 @@
     <translation>对 %1 %2</translation></message>
   <message><source>on the cluster</source>
     <translation>对集群</translation></message>
+  <message><source>only %1</source>
+    <translation>仅限 %1</translation></message>
   <message><source>only from %1</source>
     <translation>仅限来自 %1</translation></message>
   <message><source>operation %1</source>
@@ -543,6 +591,8 @@
     <translation>前缀</translation></message>
   <message><source>set the password of %1</source>
     <translation>设置 %1 的密码</translation></message>
+  <message><source>several columns stand for %1</source>
+    <translation>有多列表示 %1</translation></message>
   <message><source>the ACLs were added, but the login could not be created: %1</source>
     <translation>已添加 ACL，但无法创建登录身份：%1</translation></message>
   <message><source>the brokers do not report their super users</source>
@@ -553,22 +603,52 @@
     <translation>集群</translation></message>
   <message><source>the cluster resource is named %1</source>
     <translation>集群资源的名称为 %1</translation></message>
+  <message><source>the column %1 is missing</source>
+    <translation>缺少 %1 列</translation></message>
+  <message><source>the file has no ACLs</source>
+    <translation>文件中没有 ACL</translation></message>
+  <message><source>the name “%1” begins or ends with a space</source>
+    <translation>名称“%1”以空格开头或结尾</translation></message>
   <message><source>the new ACL was added, but the old one could not be deleted: %1</source>
     <translation>已添加新 ACL，但无法删除旧 ACL：%1</translation></message>
   <message><source>the password is empty</source>
     <translation>密码为空</translation></message>
+  <message><source>the prefix * matches only names that start with a star; to match all names, use the exact name *</source>
+    <translation>前缀 * 只匹配以星号开头的名称；要匹配所有名称，请使用精确名称 *</translation></message>
   <message><source>the preset %1 does not take --%2</source>
     <translation>预设 %1 不接受 --%2</translation></message>
   <message><source>the preset %1 needs --%2</source>
     <translation>预设 %1 需要 --%2</translation></message>
+  <message><source>the subnet %1 matches no client, because this cluster compares only single addresses; subnets need Kafka 4.4 and its metadata.version</source>
+    <translation>子网 %1 不匹配任何客户端，因为此集群只比较单个地址；子网需要 Kafka 4.4 及其 metadata.version</translation></message>
   <message><source>the user has no password for %1</source>
     <translation>该用户没有 %1 的密码</translation></message>
+  <message><source>there are more cells than columns; put quotes around a name that contains the separator</source>
+    <translation>单元格数多于列数；请给包含分隔符的名称加上引号</translation></message>
   <message><source>there is no such user</source>
     <translation>该用户不存在</translation></message>
+  <message><source>these names</source>
+    <translation>这些名称</translation></message>
   <message><source>this ACL already exists</source>
     <translation>此 ACL 已存在</translation></message>
+  <message><source>topic names have up to 249 letters, digits, dots, underscores and hyphens</source>
+    <translation>主题名称最多包含 249 个字母、数字、点、下划线和连字符</translation></message>
   <message><source>type %1</source>
     <translation>类型 %1</translation></message>
+  <message><source>“%1” is a certificate's name as OpenSSL prints it, and Kafka writes its parts in the opposite order and without spaces (as openssl x509 -subject -nameopt RFC2253 does, after “subject=”)</source>
+    <translation>“%1”是 OpenSSL 输出格式的证书名称，而 Kafka 以相反的顺序书写其各部分，且不带空格（与 openssl x509 -subject -nameopt RFC2253 在“subject=”之后的输出相同）</translation></message>
+  <message><source>“%1” is not a subnet, such as 10.0.0.0/8</source>
+    <translation>“%1”不是子网（例如 10.0.0.0/8）</translation></message>
+  <message><source>“%1” matches no client, because Kafka knows clients only by their IP address, such as 10.1.2.3</source>
+    <translation>“%1”不匹配任何客户端，因为 Kafka 只通过 IP 地址（例如 10.1.2.3）识别客户端</translation></message>
+  <message><source>“%1” matches no user, because a star is a wildcard only in User:*; each user needs ACLs of its own</source>
+    <translation>“%1”不匹配任何用户，因为星号只在 User:* 中是通配符；每个用户需要单独的 ACL</translation></message>
+  <message><source>“%1” matches nothing, and probably means %2</source>
+    <translation>“%1”不匹配任何内容，本意可能是 %2</translation></message>
+  <message><source>“%1” matches nothing, because an ACL has an exact name, a prefix, or * for all names</source>
+    <translation>“%1”不匹配任何内容，因为 ACL 只能使用精确名称、前缀或表示所有名称的 *</translation></message>
+  <message><source>“%1” would match nothing, so the ACL is for %2.</source>
+    <translation>“%1”不会匹配任何内容，因此该 ACL 将针对 %2。</translation></message>
 </context>
 <context>
   <name>AccessStates</name>
@@ -701,12 +781,26 @@
     <translation>两个成员均被替换</translation></message>
   <message><source>By default it shows the last 24 hours. It counts offsets by message timestamp, so Samsa need not have been running. A step says why it is approximate or unknown, and an unknown one is null. A terminal shows a chart, and a pipe gets a table.</source>
     <translation>默认显示最近 24 小时。按消息时间戳统计偏移量，因此无需 Samsa 当时正在运行。近似或未知的时段会注明原因，未知时段的值为 null。在终端中显示图表，通过管道则输出表格。</translation></message>
+  <message><source>Catches up</source>
+    <translation>预计追上</translation></message>
   <message><source>Counts are approximate and the hatched time is unknown, because %1.</source>
     <translation>数量为近似值，斜线时段的数据未知。原因：%1。</translation></message>
   <message><source>Counts are approximate, because %1.</source>
     <translation>数量为近似值。原因：%1。</translation></message>
+  <message><source>Detail</source>
+    <translation>详情</translation></message>
+  <message><source>Diagnosis</source>
+    <translation>诊断</translation></message>
+  <message><source>Events and changes</source>
+    <translation>事件和变更</translation></message>
   <message><source>Falling behind since %1</source>
     <translation>自 %1 起越落越远</translation></message>
+  <message><source>From %1 to %2</source>
+    <translation>从 %1 到 %2</translation></message>
+  <message><source>Group %1</source>
+    <translation>组 %1</translation></message>
+  <message><source>Group %1 in topic %2</source>
+    <translation>主题 %2 中的组 %1</translation></message>
   <message><source>It is recovering.</source>
     <translation>正在恢复。</translation></message>
   <message><source>It was %1.</source>
@@ -729,6 +823,10 @@
     <translation>成员重启中</translation></message>
   <message><source>Messages were skipped</source>
     <translation>消息被跳过</translation></message>
+  <message><source>Next step: %1</source>
+    <translation>下一步：%1</translation></message>
+  <message><source>No change of members, reset or problem was found in this period.</source>
+    <translation>此时间段内未发现成员变更、重置或问题。</translation></message>
   <message><source>No member read %1 for longer than its retention, so messages may have expired unread.</source>
     <translation>没有成员读取 %1 的时间超过了其保留期，因此消息可能未经读取就已过期。</translation></message>
   <message><source>No member read %1.</source>
@@ -761,12 +859,16 @@
     <translation>分区 %1 收到 %2 的消息，是平均份额的 %3 倍。</translation></message>
   <message><source>Periodic runs</source>
     <translation>定期运行</translation></message>
+  <message><source>Read</source>
+    <translation>读取</translation></message>
   <message><source>Reads the group's past from the cluster, by default for the last 6 hours. Each point has the lag at its time, and the messages that were written and read in the step after it. The events are changes of members, resets and problems. Commits and members need the right to read __consumer_offsets.</source>
     <translation>从集群读取组的过往数据，默认为最近 6 小时。每个点包含当时的积压，以及随后一个时段内写入和读取的消息数。事件包括成员变更、重置和问题。获取提交和成员信息需要 __consumer_offsets 的读取权限。</translation></message>
   <message><source>Rebalancing since %1</source>
     <translation>自 %1 起处于再均衡中</translation></message>
   <message><source>Samsa could only count some messages as it saw them arrive</source>
     <translation>部分消息只能按 Samsa 观察到的到达时间计数</translation></message>
+  <message><source>Samsa has data for only a part of this period, so events may be missing.</source>
+    <translation>Samsa 只有此时间段的部分数据，因此可能缺少事件。</translation></message>
   <message><source>Samsa has kept only some of the commits of that time</source>
     <translation>Samsa 只保留了当时的部分提交</translation></message>
   <message><source>Show how many messages a topic got over time</source>
@@ -813,6 +915,8 @@
     <translation><numerusform>该组在 %1 中被前移，跳过了 %Ln 条消息。</numerusform></translation></message>
   <message numerus="yes"><source>The group went back by %Ln message(s) in %1.</source>
     <translation><numerusform>该组在 %1 中回退了 %Ln 条消息。</numerusform></translation></message>
+  <message><source>The group's past is not known, because %1.</source>
+    <translation>该组的过往情况未知。原因：%1。</translation></message>
   <message><source>The group.</source>
     <translation>组。</translation></message>
   <message><source>The hatched time is unknown, because %1.</source>
@@ -847,22 +951,36 @@
     <translation>该主题先比平时少收到约 %1 条消息，随后比平时多 %2 条。</translation></message>
   <message><source>The topic.</source>
     <translation>主题。</translation></message>
+  <message><source>The vertical lines mark the changes that are listed below.</source>
+    <translation>竖线标出了下方列出的变更。</translation></message>
   <message><source>They arrived steadily, at about %1.</source>
     <translation>消息平稳到达，约为%1。</translation></message>
   <message><source>They were deleted from %1 before the group read them.</source>
     <translation>这些消息在该组读取之前已从 %1 中删除。</translation></message>
+  <message><source>Time</source>
+    <translation>时间</translation></message>
   <message><source>Unknown</source>
     <translation>未知</translation></message>
+  <message><source>Unread messages expire</source>
+    <translation>未读消息过期</translation></message>
+  <message><source>Until</source>
+    <translation>截至</translation></message>
   <message><source>Waiting for a broker since %1</source>
     <translation>自 %1 起等待 Broker</translation></message>
   <message><source>Waiting for an open transaction since %1</source>
     <translation>自 %1 起等待未结束的事务</translation></message>
+  <message><source>What happened</source>
+    <translation>发生了什么</translation></message>
   <message><source>What is only in tiered storage was left unread. Add --tiered to read it.</source>
     <translation>仅存于分层存储的数据未读取。添加 --tiered 即可读取。</translation></message>
   <message><source>What was read</source>
     <translation>读取量</translation></message>
   <message><source>What was written</source>
     <translation>写入量</translation></message>
+  <message><source>Written</source>
+    <translation>写入</translation></message>
+  <message><source>Written and read (per second)</source>
+    <translation>写入和读取（每秒）</translation></message>
   <message><source>a member joined</source>
     <translation>一个成员加入</translation></message>
   <message><source>a member joined and left again</source>
@@ -883,6 +1001,8 @@
     <translation>全部 %1 个组</translation></message>
   <message><source>at least %1</source>
     <translation>至少 %1</translation></message>
+  <message><source>before %1</source>
+    <translation>%1 之前</translation></message>
   <message><source>both groups</source>
     <translation>两个组</translation></message>
   <message><source>in the future</source>
@@ -901,6 +1021,8 @@
     <translation>其成员被替换</translation></message>
   <message><source>its offsets were reset</source>
     <translation>其偏移量被重置</translation></message>
+  <message><source>lag</source>
+    <translation>积压</translation></message>
   <message><source>messages were skipped</source>
     <translation>消息被跳过</translation></message>
   <message><source>new members joined</source>
@@ -911,6 +1033,8 @@
     <translation>每 %1 一条消息</translation></message>
   <message><source>only a part of the step is known</source>
     <translation>该时段只有一部分已知</translation></message>
+  <message><source>read</source>
+    <translation>读取</translation></message>
   <message><source>read the activity of %1</source>
     <translation>读取 %1 的活动</translation></message>
   <message><source>reading is known only up to the last commit</source>
@@ -921,6 +1045,8 @@
     <translation>部分成员被替换</translation></message>
   <message><source>some messages arrived at other times than their timestamps say</source>
     <translation>部分消息的到达时间与其时间戳不符</translation></message>
+  <message><source>still open</source>
+    <translation>仍在持续</translation></message>
   <message><source>the commits before that time were not found</source>
     <translation>未找到该时间之前的提交</translation></message>
   <message><source>the commits from that time do not show how much was read</source>
@@ -945,6 +1071,8 @@
     <translation>今天 %1</translation></message>
   <message><source>unknown</source>
     <translation>未知</translation></message>
+  <message><source>written</source>
+    <translation>写入</translation></message>
 </context>
 <context>
   <name>Alerts</name>
@@ -2101,6 +2229,8 @@
     <translation>以下主题未备份，因为集群未显示这些主题：%1。</translation></message>
   <message><source>This cluster has no ACLs, so the saved ones do not protect the messages here.</source>
     <translation>此集群没有 ACL，因此备份中的 ACL 无法在此保护这些消息。</translation></message>
+  <message><source>This cluster keeps its own record of resends, so dead letters that were sent again before the backup may count as open.</source>
+    <translation>此集群会保留自己的重发记录，因此备份之前已重新发送的死信可能被算作待处理。</translation></message>
   <message><source>This login may not write to %1, so it needs more rights for an undo.</source>
     <translation>此登录身份无权写入 %1，因此需要更多权限才能撤销。</translation></message>
   <message><source>Time</source>
@@ -2688,6 +2818,8 @@
     <translation>没有在线的 Broker</translation></message>
   <message><source>no entry is of the kind "%1"; the log has %2</source>
     <translation>没有“%1”类型的条目；日志中有 %2</translation></message>
+  <message><source>no topic matches, and patterns leave out internal topics</source>
+    <translation>没有匹配的主题，且模式不包括内部主题</translation></message>
   <message><source>nothing</source>
     <translation>无</translation></message>
   <message><source>paused</source>
@@ -2734,6 +2866,8 @@
     <translation><numerusform>此登录身份看不到 %Ln 个主题</numerusform></translation></message>
   <message><source>this login is not allowed to describe the cluster, so topics may be hidden from it</source>
     <translation>此登录身份无权查看集群信息，因此可能看不到某些主题</translation></message>
+  <message><source>this pattern matches nothing</source>
+    <translation>此模式不匹配任何内容</translation></message>
   <message><source>through %1: %2</source>
     <translation>通过 %1：%2</translation></message>
   <message><source>undo</source>
@@ -2755,6 +2889,8 @@
     <translation>%1，%2 平均值</translation></message>
   <message><source>%1/s</source>
     <translation>%1/秒</translation></message>
+  <message><source>%1: %2</source>
+    <translation>%1：%2</translation></message>
   <message><source>%1: approximate, because %2.</source>
     <translation>%1：近似值。原因：%2。</translation></message>
   <message><source>%1: unknown, because %2.</source>
@@ -2865,14 +3001,24 @@
 </context>
 <context>
   <name>ClusterFacts</name>
-  <message><source>%1 is recovering. %2</source>
-    <translation>%1 正在恢复。%2</translation></message>
-  <message><source>%1 needs you first. %2</source>
-    <translation>%1 最需要您关注。%2</translation></message>
-  <message><source>%1 needs you. %2</source>
-    <translation>%1 需要您关注。%2</translation></message>
+  <message><source>%1 %2</source><comment>Two sentences</comment>
+    <translation>%1%2</translation></message>
+  <message><source>%1 (%2)</source>
+    <translation>%1（%2）</translation></message>
+  <message><source>%1 is recovering.</source>
+    <translation>%1 正在恢复。</translation></message>
+  <message><source>%1 needs you first.</source>
+    <translation>请先处理 %1。</translation></message>
+  <message><source>%1 needs you.</source>
+    <translation>%1 需要关注。</translation></message>
+  <message><source>%1 severe</source>
+    <translation>%1 项严重</translation></message>
   <message numerus="yes"><source>%1, %n broker(s)</source>
     <translation><numerusform>%1，%n 个 Broker</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln finding(s)</source>
+    <translation><numerusform>%Ln 个风险项</numerusform></translation></message>
+  <message><source>, </source>
+    <translation>，</translation></message>
   <message><source>All clusters are fine.</source>
     <translation>所有集群均正常。</translation></message>
   <message><source>All known problems are muted.</source>
@@ -2911,6 +3057,8 @@
     <translation><numerusform>没有已知问题，但 Samsa 未能检查 %n 个集群。</numerusform></translation></message>
   <message><source>None</source>
     <translation>无</translation></message>
+  <message><source>Not everything could be checked.</source>
+    <translation>部分内容未能检查。</translation></message>
   <message><source>Production</source>
     <translation>生产环境</translation></message>
   <message><source>Remote</source>
@@ -2923,6 +3071,8 @@
     <translation>Samsa 仍在检查，目前未发现问题。</translation></message>
   <message><source>Start</source>
     <translation>启动</translation></message>
+  <message><source>The last review was on %1.</source>
+    <translation>上次巡检时间：%1。</translation></message>
   <message><source>This computer</source>
     <translation>本机</translation></message>
   <message><source>Topics may be hidden from this login.</source>
@@ -3054,30 +3204,56 @@
     <translation>以墓碑消息结尾的键稍后会消失。</translation></message>
   <message><source>A sample of %1 becomes about %2</source>
     <translation>%1的样本将变为约 %2</translation></message>
+  <message><source>An open transaction holds compaction back until it is committed or aborted.</source>
+    <translation>未结束的事务会阻碍压实，直到该事务提交或中止。</translation></message>
+  <message><source>At the current write rate, compaction does not start within a year.</source>
+    <translation>按当前写入速率，一年内不会开始压实。</translation></message>
+  <message><source>Beyond retention</source>
+    <translation>超出保留范围</translation></message>
+  <message><source>Compactable now</source>
+    <translation>当前可压实</translation></message>
+  <message><source>Compacted in the end</source>
+    <translation>最终压实</translation></message>
   <message><source>Compaction and retention are counted separately, so a message may be in both figures.</source>
     <translation>压实和保留分别统计，因此一条消息可能同时计入两者。</translation></message>
-  <message><source>Compaction can finish as soon as new messages make the active segments roll and enough of the log is dirty.</source>
-    <translation>一旦新消息触发活动日志段滚动，且待清理的日志足够多，压实即可完成。</translation></message>
-  <message><source>Compaction finishes %1 at the earliest, once the active segments have rolled. Segments roll only while messages arrive.</source>
-    <translation>活动日志段滚动后，压实最早于 %1 完成。日志段仅在有消息到达时才会滚动。</translation></message>
+  <message><source>Compaction can start at any time.</source>
+    <translation>压实随时可能开始。</translation></message>
   <message><source>Compaction has nothing to remove</source>
     <translation>压实没有可移除的内容</translation></message>
   <message><source>Compaction has removed %1</source>
     <translation>压实已移除 %1</translation></message>
+  <message><source>Compaction is certain</source>
+    <translation>确定会压实</translation></message>
   <message><source>Compaction is off, so old values stay, too.</source>
     <translation>压实已关闭，因此旧值也会保留。</translation></message>
   <message><source>Compaction is off. Add --set cleanup.policy=compact to see what it would remove.</source>
     <translation>压实已关闭。添加 --set cleanup.policy=compact 可查看它会移除什么。</translation></message>
-  <message><source>Compaction permanently removes %1.</source>
-    <translation>压实将永久移除 %1。</translation></message>
-  <message><source>Compaction permanently removes about %1.</source>
-    <translation>压实将永久移除约 %1。</translation></message>
+  <message><source>Compaction keeps every message for at least %1 (min.compaction.lag.ms).</source>
+    <translation>压实会将每条消息至少保留 %1（min.compaction.lag.ms）。</translation></message>
+  <message><source>Compaction leaves the active segments alone until a new message rolls them.</source>
+    <translation>在新消息触发日志段滚动之前，压实不会处理活动日志段。</translation></message>
+  <message><source>Compaction may be waiting until more than %1 of a partition is new since its last run (min.cleanable.dirty.ratio).</source>
+    <translation>压实可能正在等待，直到分区中自上次压实以来的新数据超过 %1（min.cleanable.dirty.ratio）。</translation></message>
   <message><source>Compaction permanently removes all but the latest message of each key. The rest of the topic may lose a larger share.</source>
     <translation>压实只保留每个键的最新消息，其余将被永久移除。主题其余部分被移除的比例可能更大。</translation></message>
+  <message><source>Compaction starts %1 at the earliest.</source>
+    <translation>压实最早于 %1开始。</translation></message>
+  <message><source>Compaction starts after the next write at the earliest.</source>
+    <translation>压实最早在下次写入之后开始。</translation></message>
+  <message><source>Compaction starts in the log cleaner's next round.</source>
+    <translation>压实将在日志清理器的下一轮运行中开始。</translation></message>
+  <message><source>Compaction waits until more than %1 of a partition is new since its last run (min.cleanable.dirty.ratio).</source>
+    <translation>压实会等到分区中自上次压实以来的新数据超过 %1（min.cleanable.dirty.ratio）。</translation></message>
   <message><source>Compaction will be off, so old values stay, too.</source>
     <translation>压实将被关闭，因此旧值也会保留。</translation></message>
+  <message><source>Deletion is certain</source>
+    <translation>确定会删除</translation></message>
   <message><source>Each key has only one message so far.</source>
     <translation>目前每个键只有一条消息。</translation></message>
+  <message><source>Earliest compaction</source>
+    <translation>最早压实时间</translation></message>
+  <message><source>Earliest deletion</source>
+    <translation>最早删除时间</translation></message>
   <message><source>Estimate what compaction removes from a topic, and when</source>
     <translation>估算压实会从主题中移除什么以及何时移除</translation></message>
   <message><source>Estimate with this setting, given as NAME=VALUE, without applying it.</source>
@@ -3086,48 +3262,60 @@
     <translation>每条消息都有键。压实主题会拒绝没有键的消息。</translation></message>
   <message><source>Every message is kept</source>
     <translation>保留所有消息</translation></message>
-  <message><source>How many messages retention deletes now is not known from this sample.</source>
-    <translation>无法从此样本得知保留策略现在会删除多少消息。</translation></message>
+  <message><source>Freed by compaction</source>
+    <translation>压实释放</translation></message>
+  <message><source>Freed by retention</source>
+    <translation>保留策略释放</translation></message>
+  <message><source>Held back by</source>
+    <translation>受阻原因</translation></message>
+  <message><source>It finishes %1 at the earliest.</source>
+    <translation>最早于 %1完成。</translation></message>
   <message><source>It has kept the latest message of each key, which makes %1.</source>
     <translation>已保留每个键的最新消息，共 %1。</translation></message>
-  <message><source>It reads the whole topic once, and changes nothing.</source>
-    <translation>会完整读取主题一次，不做任何更改。</translation></message>
-  <message><source>Kafka does not report its segments, so the time is an estimate.</source>
-    <translation>Kafka 不报告其日志段，因此该时间为估计值。</translation></message>
-  <message><source>Kafka does not report segment boundaries or how far the cleaner got, so both are estimated. Times assume the current write rate.</source>
-    <translation>Kafka 不报告日志段边界和清理器的进度，因此两者均为估算。时间按当前写入速率推算。</translation></message>
+  <message><source>It reads the whole topic once, and changes nothing. Its times are the earliest ones, whether writes stop or go on at the current rate.</source>
+    <translation>完整读取主题一次，不做任何更改。无论写入停止还是按当前速率继续，给出的都是最早的时间。</translation></message>
+  <message><source>Kafka deletes whole segments, so a message stays until the rest of its segment is beyond the limit, too.</source>
+    <translation>Kafka 按整个日志段删除，因此消息会保留到所在日志段的其余部分也超出限制为止。</translation></message>
+  <message><source>Kafka does not report its segments or how far its log cleaner has come, so the time of compaction is an estimate.</source>
+    <translation>Kafka 不报告日志段，也不报告日志清理器的进度，因此压实时间是估计值。</translation></message>
+  <message><source>Keys</source>
+    <translation>键</translation></message>
+  <message><source>Messages</source>
+    <translation>消息</translation></message>
   <message><source>Messages are deleted after %1</source>
     <translation>消息在 %1后删除</translation></message>
   <message><source>Messages are deleted after %1, or when a partition exceeds %2</source>
     <translation>消息在 %1后或分区超过 %2 时删除</translation></message>
   <message><source>Messages are deleted when a partition exceeds %1</source>
     <translation>分区超过 %1 时删除消息</translation></message>
-  <message><source>Messages in the active segments are removed only after a new message makes those segments roll.</source>
-    <translation>活动日志段中的消息要等新消息触发这些日志段滚动后才会移除。</translation></message>
   <message><source>Messages of aborted transactions were counted like the others.</source>
     <translation>已中止事务的消息与其他消息一并统计。</translation></message>
   <message><source>No key with several messages was found.</source>
     <translation>未找到有多条消息的键。</translation></message>
-  <message><source>Not all of the topic was read: %1.</source>
-    <translation>未读完整个主题：%1。</translation></message>
+  <message><source>Not all of the topic was read (%1), so it is unknown when messages are removed.</source>
+    <translation>未能完整读取主题（%1），因此无法得知消息何时被移除。</translation></message>
   <message><source>Nothing was changed: samsa topic set applies settings.</source>
     <translation>未做任何更改：请用 samsa topic set 应用配置。</translation></message>
-  <message><source>Retention deletes nothing now.</source>
-    <translation>保留策略现在不会删除任何内容。</translation></message>
-  <message><source>Retention deletes nothing yet; the oldest messages are due %1.</source>
-    <translation>保留策略暂不删除任何内容；最早的消息将于 %1到期。</translation></message>
+  <message><source>Partition</source>
+    <translation>分区</translation></message>
+  <message><source>Retention can permanently delete up to %1 at any time.</source>
+    <translation>保留策略随时可能永久删除最多 %1。</translation></message>
+  <message><source>Retention deletes nothing until the topic grows.</source>
+    <translation>在主题增长之前，保留策略不会删除任何内容。</translation></message>
+  <message><source>Retention deletes the oldest messages %1 at the earliest.</source>
+    <translation>保留策略最早于 %1删除最旧的消息。</translation></message>
   <message><source>Retention permanently deletes about %1 at the brokers' next check.</source>
     <translation>保留策略将在 Broker 下次检查时永久删除约 %1。</translation></message>
   <message><source>Samsa found %1 without a key. Compaction removes such messages, and a compacted topic refuses new ones.</source>
     <translation>Samsa 发现 %1没有键。压实会移除此类消息，压实主题也会拒绝新的此类消息。</translation></message>
-  <message><source>Set max.compaction.lag.ms to limit that wait.</source>
-    <translation>设置 max.compaction.lag.ms 可限制这段等待时间。</translation></message>
+  <message><source>Set max.compaction.lag.ms to %1 or more to limit the wait.</source>
+    <translation>将 max.compaction.lag.ms 设为 %1 或更大，可限制等待时间。</translation></message>
+  <message><source>Set max.compaction.lag.ms to limit the wait.</source>
+    <translation>设置 max.compaction.lag.ms 可限制等待时间。</translation></message>
+  <message><source>Size</source>
+    <translation>大小</translation></message>
   <message><source>The latest message of each key stays</source>
     <translation>保留每个键的最新消息</translation></message>
-  <message><source>The log cleaner removes about %1 in its next rounds.</source>
-    <translation>日志清理器将在接下来的几轮中移除约 %1。</translation></message>
-  <message><source>The log cleaner starts on this in its next round, usually within a minute.</source>
-    <translation>日志清理器将在下一轮开始处理，通常在一分钟内。</translation></message>
   <message><source>The topic has no messages.</source>
     <translation>该主题没有消息。</translation></message>
   <message><source>The topic has so many keys that only a sample of them was counted.</source>
@@ -3136,14 +3324,20 @@
     <translation>主题。</translation></message>
   <message><source>There are too many keys to hold in memory, so their number is estimated from a sample.</source>
     <translation>键太多，无法全部放入内存，因此其数量根据样本估算。</translation></message>
+  <message><source>Tombstones</source>
+    <translation>墓碑消息</translation></message>
   <message><source>Turning it on would remove %1.</source>
     <translation>启用后将移除 %1。</translation></message>
+  <message><source>Waits for a write</source>
+    <translation>等待写入</translation></message>
   <message><source>about %1 of %2 (%3)</source>
     <translation>%2 中的约 %1（%3）</translation></message>
   <message><source>after a write</source>
     <translation>写入之后</translation></message>
   <message><source>analyze %1</source>
     <translation>分析 %1</translation></message>
+  <message><source>any time</source>
+    <translation>随时</translation></message>
   <message><source>at least %1 of the first %2 (%3)</source>
     <translation>前 %2 中的至少 %1（%3）</translation></message>
   <message><source>in %1</source>
@@ -3152,6 +3346,8 @@
     <translation>从不</translation></message>
   <message><source>not within a year</source>
     <translation>一年内不会</translation></message>
+  <message><source>nothing to remove</source>
+    <translation>无可移除内容</translation></message>
   <message><source>now</source>
     <translation>现在</translation></message>
   <message><source>only the first %1 were read</source>
@@ -3162,43 +3358,6 @@
     <translation>分区 %1 没有 Leader</translation></message>
   <message><source>read %1</source>
     <translation>读取 %1</translation></message>
-</context>
-<context>
-  <name>CompareDialog</name>
-  <message><source>%1 were compared only in part, because %2.</source>
-    <translation>仅比较了部分%1。原因：%2。</translation></message>
-  <message><source>%1 were not compared, because %2.</source>
-    <translation>未比较%1。原因：%2。</translation></message>
-  <message numerus="yes"><source>%n difference(s).</source>
-    <translation><numerusform>%n 处差异。</numerusform></translation></message>
-  <message><source>Choose a cluster and press Compare.</source>
-    <translation>请选择集群，然后按“比较”。</translation></message>
-  <message><source>Close</source>
-    <translation>关闭</translation></message>
-  <message><source>Compare</source>
-    <translation>比较</translation></message>
-  <message><source>Compare clusters</source>
-    <translation>比较集群</translation></message>
-  <message><source>Compare topics of the same name, not originals with their copies</source>
-    <translation>比较同名主题，而非原主题与其镜像</translation></message>
-  <message><source>Comparing with %1…</source>
-    <translation>正在与 %1 比较…</translation></message>
-  <message><source>Difference</source>
-    <translation>差异</translation></message>
-  <message><source>Differences</source>
-    <translation>差异</translation></message>
-  <message><source>How %1 differs from another cluster in topics, settings, ACLs and schemas.</source>
-    <translation>%1 与另一个集群在主题、配置、ACL 和 Schema 上的差异。</translation></message>
-  <message><source>Name</source>
-    <translation>名称</translation></message>
-  <message><source>No differences in what could be compared.</source>
-    <translation>可比较的内容中没有差异。</translation></message>
-  <message><source>No differences.</source>
-    <translation>没有差异。</translation></message>
-  <message><source>Other cluster</source>
-    <translation>另一个集群</translation></message>
-  <message><source>Part</source>
-    <translation>部分</translation></message>
 </context>
 <context>
   <name>CompareView</name>
@@ -4346,8 +4505,8 @@
     <translation>连接器的名称。</translation></message>
   <message><source>The name of the connector. The default is the name in the file.</source>
     <translation>连接器的名称。默认为文件中的名称。</translation></message>
-  <message><source>The names of the connectors.</source>
-    <translation>各连接器的名称。</translation></message>
+  <message><source>The names of the connectors, or patterns such as 'test-*'.</source>
+    <translation>连接器的名称，或 'test-*' 这样的模式。</translation></message>
   <message><source>The new level.</source>
     <translation>新的级别。</translation></message>
   <message><source>The new secret in %1 stays, because Samsa keeps no copy of the previous one.</source>
@@ -9283,8 +9442,8 @@
     <translation>组。</translation></message>
   <message><source>The group. If it does not exist, it is created with offsets in the topics that you name.</source>
     <translation>组。如果不存在，将创建该组，并在您指定的主题中设置偏移量。</translation></message>
-  <message><source>The groups to delete.</source>
-    <translation>要删除的组。</translation></message>
+  <message><source>The groups to delete, or patterns such as 'test-*'.</source>
+    <translation>要删除的组，或 'test-*' 这样的模式。</translation></message>
   <message><source>The lag is the number of messages that a group can still read. Behind is the age of the oldest of them.</source>
     <translation>积压是组仍可读取的消息数。落后是其中最早一条距今的时间。</translation></message>
   <message numerus="yes"><source>The lag of %n more group(s) is not exact.</source>
@@ -10897,6 +11056,8 @@
     <translation>停止或启动 Broker</translation></message>
   <message><source>The cluster %1 and all its data will be permanently deleted.</source>
     <translation>集群 %1 及其所有数据将被永久删除。</translation></message>
+  <message><source>The cluster has no quorum, so no other broker can take over.</source>
+    <translation>集群已失去仲裁，因此其他 Broker 无法接管。</translation></message>
   <message><source>The cluster is stopped and started again.</source>
     <translation>集群将停止并重新启动。</translation></message>
   <message><source>They are disconnected until the cluster is back.</source>
@@ -11025,6 +11186,14 @@
     <translation>%1；请使用对所有主题都有 Describe 权限的登录身份，或指定要迁移的主题</translation></message>
   <message numerus="yes"><source>%Ln move(s) not started</source>
     <translation><numerusform>%Ln 个迁移未开始</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln partition(s) of %1 would go offline.</source>
+    <translation><numerusform>%1 的 %Ln 个分区将会离线。</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln partition(s) of %1 would keep failing, as now.</source>
+    <translation><numerusform>%1 的 %Ln 个分区将和现在一样继续故障。</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln partition(s) of %1 would lose messages in an unclean election.</source>
+    <translation><numerusform>%1 的 %Ln 个分区将因选举未同步的 Leader 而丢失消息。</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln partition(s) of %1 would refuse writes with acks=all.</source>
+    <translation><numerusform>%1 的 %Ln 个分区将拒绝 acks=all 的写入。</numerusform></translation></message>
   <message numerus="yes"><source>%Ln partition(s) will stop moving.</source>
     <translation><numerusform>%Ln 个分区将停止迁移。</numerusform></translation></message>
   <message numerus="yes"><source>%Ln replica(s)</source>
@@ -11063,6 +11232,8 @@
     <translation>分区及其 Broker，例如 orders-0=2,3。</translation></message>
   <message><source>A quota for an IP address cannot also name a user or a client ID.</source>
     <translation>IP 地址的配额不能同时指定用户或客户端 ID。</translation></message>
+  <message><source>A rack whose brokers would all stop.</source>
+    <translation>其中所有 Broker 都将停止的机架。</translation></message>
   <message><source>Abort an open or hanging transaction</source>
     <translation>中止未结束或悬挂的事务</translation></message>
   <message><source>Abort hanging transaction</source>
@@ -11083,6 +11254,8 @@
     <translation>时长</translation></message>
   <message><source>All %1 brokers are up</source>
     <translation>%1 个 Broker 全部在线</translation></message>
+  <message><source>Already</source>
+    <translation>当前已如此</translation></message>
   <message><source>Also list the producers that the partitions remember.</source>
     <translation>同时列出分区记住的生产者。</translation></message>
   <message><source>Also list the replicas in each directory, largest first.</source>
@@ -11093,6 +11266,8 @@
     <translation>均衡分区</translation></message>
   <message><source>Balance the brokers by size</source>
     <translation>按大小均衡 Broker</translation></message>
+  <message><source>Blocked</source>
+    <translation>写入受阻</translation></message>
   <message><source>Broker</source>
     <translation>Broker</translation></message>
   <message><source>Broker %1</source>
@@ -11159,6 +11334,8 @@
     <translation>更改 %1 的 Leader。客户端会自行切换，不会复制任何数据。</translation></message>
   <message><source>Check the cluster's health</source>
     <translation>检查集群的健康状况</translation></message>
+  <message><source>Check what stopping brokers would break</source>
+    <translation>检查停止 Broker 会造成哪些故障</translation></message>
   <message><source>Checks that every broker answers and serves its groups and transactions, that the quorum has a leader and that all replicas are in sync. The check also fails if that cannot be found out, for example because the login is not allowed to see every topic.</source>
     <translation>检查每个 Broker 是否有响应并为其组和事务提供服务、仲裁是否有 Leader，以及所有副本是否已同步。如果无法查明（例如登录身份无权查看所有主题），检查同样不通过。</translation></message>
   <message><source>Choose the brokers of partitions</source>
@@ -11217,6 +11394,8 @@
     <translation>纪元</translation></message>
   <message><source>Even</source>
     <translation>均衡</translation></message>
+  <message><source>Every partition would keep a leader and accept writes.</source>
+    <translation>每个分区都仍有 Leader，并可接受写入。</translation></message>
   <message><source>Every throttle on replication will be removed.</source>
     <translation>将移除所有复制限流。</translation></message>
   <message><source>Feature</source>
@@ -11307,6 +11486,8 @@
     <translation>列出日志目录及其可用空间</translation></message>
   <message><source>Listeners</source>
     <translation>监听器</translation></message>
+  <message><source>Lists the partitions that would be offline, that would be blocked for writes with acks=all, or that would lose messages in an unclean election. It changes nothing. The check fails if there are any, if the controller quorum would be lost, or if that cannot be found out.</source>
+    <translation>列出将会离线、acks=all 的写入将会受阻，或将因选举未同步的 Leader 而丢失消息的分区。不做任何更改。如果存在此类分区、将失去控制器仲裁，或无法确定，则检查失败。</translation></message>
   <message><source>Load</source>
     <translation>负载</translation></message>
   <message><source>Log directories</source>
@@ -11347,6 +11528,8 @@
     <translation>迁移</translation></message>
   <message><source>Name</source>
     <translation>名称</translation></message>
+  <message><source>Name a broker, or a rack (--rack).</source>
+    <translation>请指定 Broker 或机架（--rack）。</translation></message>
   <message><source>Name the topics, or give --all.</source>
     <translation>请指定主题，或使用 --all。</translation></message>
   <message><source>New partitions will no longer be placed on it.</source>
@@ -11387,10 +11570,16 @@
     <translation>无</translation></message>
   <message><source>None was found, but the list may be incomplete.</source>
     <translation>未找到，但列表可能不完整。</translation></message>
+  <message><source>None was found.</source>
+    <translation>未找到。</translation></message>
+  <message><source>None.</source>
+    <translation>无。</translation></message>
   <message><source>Note</source>
     <translation>备注</translation></message>
   <message><source>Of the whole volume, including other files</source>
     <translation>针对整个卷，包括其他文件</translation></message>
+  <message><source>Offline</source>
+    <translation>离线</translation></message>
   <message><source>Offline partitions</source>
     <translation>离线分区</translation></message>
   <message><source>Online</source>
@@ -11489,6 +11678,8 @@
     <translation>请求时间</translation></message>
   <message><source>Role</source>
     <translation>角色</translation></message>
+  <message><source>Samsa could not check which partitions would fail, because %1.</source>
+    <translation>Samsa 未能检查哪些分区会出现故障。原因：%1。</translation></message>
   <message><source>Samsa keeps it, so it also limits this move. To use %1 instead, replace the throttle (--replace-throttle).</source>
     <translation>Samsa 会保留它，因此它也会限制本次迁移。要改用 %1，请替换限流（--replace-throttle）。</translation></message>
   <message><source>Samsa's throttle is still set. "samsa partition throttle --remove" removes it.</source>
@@ -11529,6 +11720,10 @@
     <translation>大小</translation></message>
   <message><source>Some brokers stay more than %1 % from the mean. The remaining replicas are too large, would end up in fewer racks, or are not allowed to move.</source>
     <translation>部分 Broker 与平均值的偏差仍超过 %1 %。其余副本或是太大，或是迁移后会少一个机架，或是不允许迁移。</translation></message>
+  <message><source>Some groups could not commit offsets or rebalance.</source>
+    <translation>部分组将无法提交偏移量或进行再均衡。</translation></message>
+  <message><source>Some producers could not begin or end a transaction.</source>
+    <translation>部分生产者将无法开始或结束事务。</translation></message>
   <message><source>Some sizes are not known, so the duration and the disk space needed cannot be estimated.</source>
     <translation>部分大小未知，因此无法估算所需的时间和磁盘空间。</translation></message>
   <message numerus="yes"><source>Started %Ln move(s)</source>
@@ -11543,8 +11738,12 @@
     <translation>停止迁移 %1</translation></message>
   <message><source>Stop waiting after this many seconds, and exit with 3.</source>
     <translation>在指定秒数后停止等待，并以 3 退出。</translation></message>
+  <message><source>Stopping</source>
+    <translation>停止</translation></message>
   <message><source>Supported</source>
     <translation>支持范围</translation></message>
+  <message><source>The IDs of the brokers or controllers that would stop together.</source>
+    <translation>将同时停止的 Broker 或控制器的 ID。</translation></message>
   <message><source>The IP address that the quota applies to.</source>
     <translation>配额适用的 IP 地址。</translation></message>
   <message><source>The Kafka release that matches the newest metadata.version the broker supports</source>
@@ -11573,6 +11772,8 @@
     <translation>集群未列出任何 Broker</translation></message>
   <message><source>The cluster will forget broker %1.</source>
     <translation>集群将注销 Broker %1。</translation></message>
+  <message><source>The controller quorum would be lost, with %1 of its %2 voters left. No leader could be elected.</source>
+    <translation>将失去控制器仲裁，%2 个投票者中只剩 %1 个。届时无法选举 Leader。</translation></message>
   <message><source>The counts of leaders and replicas may be too low because %1.</source>
     <translation>Leader 和副本的数量可能偏低。原因：%1。</translation></message>
   <message><source>The directory's path on the broker. The default is the other directory with the most free space.</source>
@@ -11679,6 +11880,8 @@
     <translation>事务 ID</translation></message>
   <message><source>Type</source>
     <translation>类型</translation></message>
+  <message><source>Unclean elections</source>
+    <translation>未同步 Leader 选举</translation></message>
   <message><source>Under min ISR</source>
     <translation>低于最小 ISR</translation></message>
   <message><source>Under-replicated</source>
@@ -11705,6 +11908,8 @@
     <translation>注销 Broker</translation></message>
   <message><source>Unregistered %1</source>
     <translation>已注销 %1</translation></message>
+  <message><source>Until the new replicas have caught up, too few are in sync for min.insync.replicas, so producers with acks=all have to wait: %1.</source>
+    <translation>在新副本追上之前，已同步副本数达不到 min.insync.replicas，因此 acks=all 的生产者必须等待：%1。</translation></message>
   <message><source>Use it for a broker that is new or was drained.</source>
     <translation>用于新加入或已迁空的 Broker。</translation></message>
   <message><source>Users and client IDs take producer_byte_rate, consumer_byte_rate, request_percentage and controller_mutation_rate. IP addresses take connection_creation_rate.</source>
@@ -11713,6 +11918,10 @@
     <translation>值</translation></message>
   <message><source>Version</source>
     <translation>版本</translation></message>
+  <message><source>Voters</source>
+    <translation>投票者</translation></message>
+  <message><source>Voters left</source>
+    <translation>剩余投票者</translation></message>
   <message><source>Wait until no partition is moving.</source>
     <translation>等待直到没有分区在迁移。</translation></message>
   <message><source>When the moves have ended, "samsa partition throttle --remove" removes Samsa's throttle.</source>
@@ -11939,6 +12148,8 @@
     <translation>可能悬挂</translation></message>
   <message><source>producer %1</source>
     <translation>生产者 %1</translation></message>
+  <message><source>rack %1</source>
+    <translation>机架 %1</translation></message>
   <message><source>read the reassignment file</source>
     <translation>读取重分配文件</translation></message>
   <message><source>read the throttle of broker %1</source>
@@ -11959,10 +12170,14 @@
     <translation>例如 %1</translation></message>
   <message><source>the broker is down or does not exist</source>
     <translation>该 Broker 已宕机或不存在</translation></message>
+  <message><source>the brokers have no racks</source>
+    <translation>Broker 未配置机架</translation></message>
   <message><source>the brokers hold %1, and no replica that may move would even that out</source>
     <translation>各 Broker 存有 %1，没有可迁移的副本能使其更均衡</translation></message>
   <message><source>the brokers hold %1, which is already within %2 % of the mean</source>
     <translation>各 Broker 存有 %1，与平均值的偏差已在 %2 % 以内</translation></message>
+  <message><source>the cluster does not answer</source>
+    <translation>集群无响应</translation></message>
   <message><source>the cluster has no quorum</source>
     <translation>集群没有仲裁</translation></message>
   <message><source>the controller does not answer</source>
@@ -11977,14 +12192,20 @@
     <translation>迁移已经完成，或从未开始</translation></message>
   <message><source>the partition is listed twice</source>
     <translation>该分区被列出了两次</translation></message>
+  <message><source>the partitions of %1 cannot be read</source>
+    <translation>无法读取 %1 的分区</translation></message>
   <message><source>the quorum is lost</source>
     <translation>仲裁已失效</translation></message>
+  <message><source>the racks of the controllers %1 are not known; add the IDs of those that would stop</source>
+    <translation>控制器 %1 的机架未知；请补充其中将会停止的控制器的 ID</translation></message>
   <message><source>the replicas are already there</source>
     <translation>副本已在该位置</translation></message>
   <message><source>the replication factor must be between 1 and %1, the number of brokers that are up</source>
     <translation>副本因子必须介于 1 和 %1（在线 Broker 的数量）之间</translation></message>
   <message><source>the settings could not be read</source>
     <translation>无法读取配置</translation></message>
+  <message><source>the settings of %1 cannot be read</source>
+    <translation>无法读取 %1 的配置</translation></message>
   <message><source>the stored goal is unknown</source>
     <translation>存储的目标未知</translation></message>
   <message><source>there are several; choose one (--start-offset)</source>
@@ -11997,6 +12218,8 @@
     <translation>该分区不存在，或此登录身份看不到它</translation></message>
   <message><source>there is no such quota</source>
     <translation>该配额不存在</translation></message>
+  <message><source>there is no such rack; choose one of %1</source>
+    <translation>没有此机架；请从以下选择：%1</translation></message>
   <message><source>there is no topic %1, or this login cannot see it</source>
     <translation>主题 %1 不存在，或此登录身份看不到它</translation></message>
   <message><source>this cluster does not accept a throttle (%1)</source>
@@ -12474,8 +12697,6 @@
     <translation>%1 中有 Samsa 无法作为检查点读取的消息</translation></message>
   <message><source>%1 could not be asked (%2), so this relies on the checkpoints alone.</source>
     <translation>无法查询 %1（%2），因此仅依据检查点。</translation></message>
-  <message><source>%1 did not answer this (%2)</source>
-    <translation>%1 未对此作出响应（%2）</translation></message>
   <message><source>%1 did not answer, so this assumes that it has at least 3 brokers.</source>
     <translation>%1 没有响应，因此假定它至少有 3 个 Broker。</translation></message>
   <message><source>%1 has %2 brokers and min.insync.replicas=%3, so MirrorMaker cannot write while one of them is down.</source>
@@ -12488,8 +12709,6 @@
     <translation>%1 在这些主题中没有自己的消息，因此无需反向镜像。</translation></message>
   <message><source>%1 is not copied, because its name is that of an internal topic. To copy it, change topics.exclude.</source>
     <translation>%1 不会被复制，因为其名称与内部主题相同。如需复制，请修改 topics.exclude。</translation></message>
-  <message><source>%1 names no schema registry</source>
-    <translation>%1 未指定 Schema Registry</translation></message>
   <message><source>%1 needs a token. Add the login callback handler and the settings that its Java clients use.</source>
     <translation>%1 需要令牌。请添加其 Java 客户端所用的登录回调处理器和配置。</translation></message>
   <message><source>%1 on the source</source>
@@ -12502,16 +12721,8 @@
     <translation>%1 将可以在 %2 上继续。</translation></message>
   <message><source>%1 will continue on %2, after what it has read on the standby.</source>
     <translation>%1 将在 %2 上从备用集群中已读取的位置之后继续。</translation></message>
-  <message><source>%1, version %2</source>
-    <translation>%1，版本 %2</translation></message>
-  <message><source>(cluster)</source>
-    <translation>（集群）</translation></message>
-  <message><source>(default)</source>
-    <translation>（默认）</translation></message>
   <message><source>A file for connect-mirror-maker.sh, or three connectors for Kafka Connect.</source>
     <translation>用于 connect-mirror-maker.sh 的文件，或用于 Kafka Connect 的三个连接器。</translation></message>
-  <message><source>ACLs</source>
-    <translation>ACL</translation></message>
   <message><source>After a failover</source>
     <translation>故障转移后</translation></message>
   <message><source>Afterwards, start the group's consumers on %1, subscribed to %2.</source>
@@ -12528,12 +12739,6 @@
     <translation>检查点</translation></message>
   <message><source>Committed here</source>
     <translation>本集群已提交</translation></message>
-  <message><source>Compare only this part.</source>
-    <translation>只比较这一部分。</translation></message>
-  <message><source>Compare topics of the same name, even if MirrorMaker gives copies a prefix.</source>
-    <translation>比较同名主题，即使 MirrorMaker 为镜像主题添加了前缀。</translation></message>
-  <message><source>Compare two clusters</source>
-    <translation>比较两个集群</translation></message>
   <message><source>Configuration</source>
     <translation>配置</translation></message>
   <message><source>Copies do not inherit min.insync.replicas, and the default of %1 is 1. Raise it to 2, or losing one broker can lose copied messages.</source>
@@ -12550,8 +12755,6 @@
     <translation>延迟</translation></message>
   <message><source>Direction</source>
     <translation>方向</translation></message>
-  <message><source>Each topic of %1 is compared with its copy, %2.</source>
-    <translation>%1 的每个主题都与其镜像 %2 比较。</translation></message>
   <message><source>Fail back</source>
     <translation>故障回切</translation></message>
   <message><source>Fail back %1 to %2</source>
@@ -12638,8 +12841,6 @@
     <translation>让组跳过其在备用集群上已从此集群的镜像主题中读过的内容。无法确定时，该组会重新读取消息。</translation></message>
   <message><source>Names of copies</source>
     <translation>镜像主题名称</translation></message>
-  <message><source>Neither cluster names a schema registry, so no schemas were compared.</source>
-    <translation>两个集群都未指定 Schema Registry，因此未比较 Schema。</translation></message>
   <message><source>Newest checkpoint</source>
     <translation>最新检查点</translation></message>
   <message numerus="yes"><source>No change for %n partition(s).</source>
@@ -12648,8 +12849,6 @@
     <translation>自 %2 起未收到来自 %1 的心跳。MirrorMaker 或 %1 已宕机。</translation></message>
   <message><source>No offset sync leads back to %1, so the group reads there again what it has read on %2.</source>
     <translation>没有可对应回 %1 的偏移量同步记录，因此该组会在那里重新读取已在 %2 上读过的内容。</translation></message>
-  <message><source>Not compared.</source>
-    <translation>未比较。</translation></message>
   <message><source>On %1, it covers everything in the topics of these names.</source>
     <translation>在 %1 上，计数涵盖同名主题中的所有消息。</translation></message>
   <message><source>On %1, it covers the messages that %2 lacks.</source>
@@ -12674,8 +12873,6 @@
     <translation>Samsa 可能不知道来自 %1 的全部镜像主题。请确认计划涵盖该组读取的每个主题。</translation></message>
   <message><source>Samsa reaches %1 through a proxy or ssh. MirrorMaker needs a direct connection.</source>
     <translation>Samsa 通过代理或 ssh 访问 %1。MirrorMaker 需要直接连接。</translation></message>
-  <message><source>Schemas</source>
-    <translation>Schema</translation></message>
   <message><source>Seconds between checkpoints. New topics and groups are found within six times as long.</source>
     <translation>检查点的间隔秒数。新的主题和组会在六倍于此的时间内被发现。</translation></message>
   <message numerus="yes"><source>Send home once what was written to %1. This also sends %n message(s) that %2 already has or has replaced: %3</source>
@@ -12686,16 +12883,12 @@
     <translation>分隔符</translation></message>
   <message><source>Set the environment variable %1 to %2.</source>
     <translation>请将环境变量 %1 设为：%2。</translation></message>
-  <message><source>Settings</source>
-    <translation>配置</translation></message>
   <message><source>Show a flow's delay, topics and groups</source>
     <translation>显示复制流的延迟、主题和组</translation></message>
   <message><source>Show only this group.</source>
     <translation>只显示此组。</translation></message>
   <message><source>Show the way home after a failover</source>
     <translation>显示故障转移后的回切步骤</translation></message>
-  <message><source>Shows differences in topics, their settings, ACLs and the newest schemas. It exits with 3 if there are any, or if a part could not be compared.</source>
-    <translation>显示主题、主题配置、ACL 和最新 Schema 的差异。如有差异或有部分无法比较，退出码为 3。</translation></message>
   <message><source>Shows the flows into and out of this cluster. A flow's delay is known only on its target.</source>
     <translation>显示流入和流出本集群的复制流。复制流的延迟只能在其目标集群上得知。</translation></message>
   <message><source>Source</source>
@@ -12748,10 +12941,6 @@
     <translation>无法读取 %1 中的偏移量同步记录：%2</translation></message>
   <message><source>The other cluster's saved connection or local cluster, to find the topics that are missing on the target.</source>
     <translation>另一个集群的已保存连接或本地集群，用于查找目标集群缺少的主题。</translation></message>
-  <message><source>The other saved connection or local cluster.</source>
-    <translation>另一个已保存的连接或本地集群。</translation></message>
-  <message><source>The other topics of %1 are left out.</source>
-    <translation>%1 的其他主题不在比较之列。</translation></message>
   <message><source>The reverse mirror exists. Check that it has caught up: %1</source>
     <translation>反向镜像已存在。请检查其是否已追上进度：%1</translation></message>
   <message><source>The saved connection or local cluster to copy from.</source>
@@ -12810,16 +12999,12 @@
     <translation>别名最多包含 64 个字母、数字、连字符和下划线，且不能含有分隔符</translation></message>
   <message><source>as on the source</source>
     <translation>与源集群相同</translation></message>
-  <message><source>authorizer</source>
-    <translation>授权器</translation></message>
   <message><source>behind</source>
     <translation>落后</translation></message>
   <message><source>choose a mirror</source>
     <translation>选择镜像</translation></message>
   <message><source>choose between 1 and 86400 seconds</source>
     <translation>请选择 1 到 86400 秒</translation></message>
-  <message><source>compatibility</source>
-    <translation>兼容性</translation></message>
   <message><source>copied</source>
     <translation>已复制</translation></message>
   <message><source>copying</source>
@@ -12854,10 +13039,6 @@
     <translation>请指定组</translation></message>
   <message><source>name the other cluster by one of these aliases: %1</source>
     <translation>请用以下别名之一指定另一个集群：%1</translation></message>
-  <message><source>newest schema</source>
-    <translation>最新 Schema</translation></message>
-  <message><source>newest version</source>
-    <translation>最新版本</translation></message>
   <message><source>no checkpoint</source>
     <translation>无检查点</translation></message>
   <message><source>no heartbeat has arrived since %1</source>
@@ -12872,12 +13053,6 @@
     <translation>并未对比所有更早的消息</translation></message>
   <message><source>not every offset is a message</source>
     <translation>并非每个偏移量都对应一条消息</translation></message>
-  <message><source>off</source>
-    <translation>关</translation></message>
-  <message><source>on</source>
-    <translation>开</translation></message>
-  <message><source>on %1, %2</source>
-    <translation>在 %1 上，%2</translation></message>
   <message><source>only on the target</source>
     <translation>仅在目标集群</translation></message>
   <message><source>only the last %1 checkpoints were read</source>
@@ -12886,24 +13061,14 @@
     <translation>打开另一个集群</translation></message>
   <message><source>outbound</source>
     <translation>流出</translation></message>
-  <message><source>partitions</source>
-    <translation>分区</translation></message>
-  <message><source>present</source>
-    <translation>存在</translation></message>
   <message><source>read %1</source>
     <translation>读取 %1</translation></message>
   <message><source>read the checkpoints</source>
     <translation>读取检查点</translation></message>
-  <message><source>replicas</source>
-    <translation>副本</translation></message>
   <message><source>same name</source>
     <translation>同名</translation></message>
-  <message><source>schema ID</source>
-    <translation>Schema ID</translation></message>
   <message><source>silent</source>
     <translation>无心跳</translation></message>
-  <message><source>subject</source>
-    <translation>Subject</translation></message>
   <message><source>the JAAS login for %1</source>
     <translation>%1 的 JAAS 登录配置</translation></message>
   <message><source>the checkpoint does not fit</source>
@@ -12922,14 +13087,10 @@
     <translation>%1 的密码，其中每个引号和反斜杠前都要加反斜杠</translation></message>
   <message><source>the path of one PEM file with the client's unencrypted PKCS #8 key and its certificate for %1</source>
     <translation>一个 PEM 文件的路径，其中包含客户端用于 %1 的未加密 PKCS #8 私钥及其证书</translation></message>
-  <message><source>the registry of %1 does not list all subjects</source>
-    <translation>%1 的 Schema Registry 未列出全部 Subject</translation></message>
   <message><source>the source only shows what was copied recently</source>
     <translation>源集群只显示最近复制的内容</translation></message>
   <message><source>the two clusters need different aliases</source>
     <translation>两个集群需要不同的别名</translation></message>
-  <message><source>the value of %1 is hidden</source>
-    <translation>%1 的值已隐藏</translation></message>
   <message><source>there is no topic %1 on this cluster</source>
     <translation>本集群上没有主题 %1</translation></message>
   <message><source>this cluster</source>
@@ -12938,8 +13099,6 @@
     <translation>本集群的现有主题中都没有该组来自 %1 的检查点；请检查名称，或指定该组读取的主题，让它从这些主题的开头开始</translation></message>
   <message><source>this is the same cluster as %1; name the other one</source>
     <translation>这与 %1 是同一个集群；请指定另一个</translation></message>
-  <message><source>topic</source>
-    <translation>主题</translation></message>
   <message><source>unknown</source>
     <translation>未知</translation></message>
   <message><source>use only dots, dashes and underscores</source>
@@ -14382,30 +14541,6 @@
 </context>
 <context>
   <name>QueryText</name>
-  <message><source>Beyond retention</source>
-    <translation>超出保留期</translation></message>
-  <message><source>Compactable now</source>
-    <translation>当前可压实</translation></message>
-  <message><source>Compacted in the end</source>
-    <translation>最终压实</translation></message>
-  <message><source>Freed by compaction</source>
-    <translation>压实释放</translation></message>
-  <message><source>Freed by retention</source>
-    <translation>保留策略释放</translation></message>
-  <message><source>Keys</source>
-    <translation>键</translation></message>
-  <message><source>Messages</source>
-    <translation>消息</translation></message>
-  <message><source>Next compaction</source>
-    <translation>下次压实</translation></message>
-  <message><source>Next deletion</source>
-    <translation>下次删除</translation></message>
-  <message><source>Partition</source>
-    <translation>分区</translation></message>
-  <message><source>Size</source>
-    <translation>大小</translation></message>
-  <message><source>Tombstones</source>
-    <translation>墓碑消息</translation></message>
   <message><source>What cleanup removes</source>
     <translation>清理会移除的内容</translation></message>
   <message><source>some messages could not be read (%1)</source>
@@ -16545,6 +16680,19 @@
     <translation>其连接已被移除</translation></message>
 </context>
 <context>
+  <name>Report</name>
+  <message><source>%1 (%2)</source>
+    <translation>%1（%2）</translation></message>
+  <message><source>%1 (unknown)</source>
+    <translation>%1（未知）</translation></message>
+  <message><source>%1: no values are known for this period.</source>
+    <translation>%1：此时间段没有已知的值。</translation></message>
+  <message><source>Samsa read the cluster %1 on %2. All times are in %3.</source>
+    <translation>Samsa 于 %2 读取了集群 %1。所有时间的时区均为 %3。</translation></message>
+  <message><source>en</source><comment>The code of this translation's language, such as de or zh-CN</comment>
+    <translation>zh-CN</translation></message>
+</context>
+<context>
   <name>ResendBody</name>
   <message><source>%1 message was sent to %2 again.</source>
     <translation>已将 %1 条消息重新发送到 %2。</translation></message>
@@ -16562,9 +16710,634 @@
     <translation>这些消息的结果未知。%1</translation></message>
 </context>
 <context>
+  <name>Review</name>
+  <message><source>%1 (%2) has had no message for %3 days, and %4.</source>
+    <translation>%1（%2）已有 %3 天没有新消息，且%4。</translation></message>
+  <message><source>%1 (in part)</source>
+    <translation>%1（部分）</translation></message>
+  <message><source>%1 brokers never compact, because their log cleaners are off.</source>
+    <translation>%1 个 Broker 从不压实，因为其日志清理器已关闭。</translation></message>
+  <message><source>%1 can lose confirmed writes: min.insync.replicas is 1.</source>
+    <translation>%1 可能丢失已确认的写入：min.insync.replicas 为 1。</translation></message>
+  <message><source>%1 can lose confirmed writes: the brokers allow unclean leader elections.</source>
+    <translation>%1 可能丢失已确认的写入：Broker 允许选举未同步的 Leader。</translation></message>
+  <message><source>%1 can lose confirmed writes: the brokers' min.insync.replicas is 1.</source>
+    <translation>%1 可能丢失已确认的写入：Broker 的 min.insync.replicas 为 1。</translation></message>
+  <message><source>%1 can lose confirmed writes: unclean leader election is on.</source>
+    <translation>%1 可能丢失已确认的写入：已开启未同步 Leader 选举。</translation></message>
+  <message><source>%1 could not be read (%2)</source>
+    <translation>无法读取 %1（%2）</translation></message>
+  <message><source>%1 grows without limit.</source>
+    <translation>%1 在无限制地增长。</translation></message>
+  <message><source>%1 has %2.</source>
+    <translation>%1 拥有%2。</translation></message>
+  <message><source>%1 has ACLs, but %2.</source>
+    <translation>%1 有 ACL，但%2。</translation></message>
+  <message><source>%1 has ACLs, but no login.</source>
+    <translation>%1 有 ACL，但没有登录身份。</translation></message>
+  <message><source>%1 has lost its place in %2, so it may skip the remaining messages when it starts.</source>
+    <translation>%1 已丢失在 %2 中的位置，因此启动时可能跳过剩余的消息。</translation></message>
+  <message><source>%1 has no members, and has read nothing from the last %2.</source>
+    <translation>%1 没有成员，且未读取最近 %2内的任何消息。</translation></message>
+  <message><source>%1 has only one replica.</source>
+    <translation>%1 只有一个副本。</translation></message>
+  <message><source>%1 has unread messages in %2 that are past the retention limit.</source>
+    <translation>%1 在 %2 中有未读消息已超过保留期限。</translation></message>
+  <message><source>%1 has unread messages in %2 that reach the retention limit %3.</source>
+    <translation>%1 在 %2 中有未读消息将在 %3达到保留期限。</translation></message>
+  <message><source>%1 have only one replica.</source>
+    <translation>%1只有一个副本。</translation></message>
+  <message><source>%1 is hardly ever compacted, because %2 is %3.</source>
+    <translation>%1 几乎从不被压实，因为 %2 为 %3。</translation></message>
+  <message><source>%1 is so far behind in %2 that retention.bytes is about to delete unread messages.</source>
+    <translation>%1 在 %2 中落后太多，retention.bytes 即将删除未读消息。</translation></message>
+  <message><source>%1 on %2</source>
+    <translation>对 %2 的 %1 权限</translation></message>
+  <message><source>%1 topics are hardly ever compacted, because of %2.</source>
+    <translation>由于 %2，%1 个主题几乎从不被压实。</translation></message>
+  <message numerus="yes"><source>%1, and %n more wide right(s)</source>
+    <translation><numerusform>%1，以及另外 %n 项过宽的权限</numerusform></translation></message>
+  <message><source>%1, because %2</source>
+    <translation>%1（原因：%2）</translation></message>
+  <message><source>%1: %2</source>
+    <translation>%1：%2</translation></message>
+  <message numerus="yes"><source>%Ln group(s) have no members, and have read nothing from the last %1.</source>
+    <translation><numerusform>%Ln 个组没有成员，且未读取最近 %1内的任何消息。</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln other topic(s)</source>
+    <translation><numerusform>其他 %Ln 个主题</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln topic(s)</source>
+    <translation><numerusform>%Ln 个主题</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln topic(s) (%1) have had no message for %2 days, and %3.</source>
+    <translation><numerusform>%Ln 个主题（%1）已有 %2 天没有新消息，且%3。</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln topic(s) grow without limit.</source>
+    <translation><numerusform>%Ln 个主题在无限制地增长。</numerusform></translation></message>
+  <message numerus="yes"><source>%n ACL(s) can match no client, so nobody gains access.</source>
+    <translation><numerusform>%n 条 ACL 无法匹配任何客户端，因此没有人获得访问权限。</numerusform></translation></message>
+  <message numerus="yes"><source>%n denial(s) can match no client, so nobody is refused.</source>
+    <translation><numerusform>%n 条拒绝规则无法匹配任何客户端，因此没有人被拒绝。</numerusform></translation></message>
+  <message numerus="yes"><source>%n other check(s)</source>
+    <translation><numerusform>其他 %n 个检查项</numerusform></translation></message>
+  <message numerus="yes"><source>%n topic(s) have ACLs, but do not exist.</source>
+    <translation><numerusform>%n 个主题有 ACL，但并不存在。</numerusform></translation></message>
+  <message><source>A day</source>
+    <translation>每天</translation></message>
+  <message><source>A new topic with such a name would be open to these principals.</source>
+    <translation>以此类名称新建的主题将对这些主体开放。</translation></message>
+  <message><source>A partition is offline while its broker is stopped, and lost with that broker's disk.</source>
+    <translation>Broker 停止期间其分区会离线；该 Broker 的磁盘损坏时，分区也随之丢失。</translation></message>
+  <message><source>A sample of the newest messages shrinks by more than half with zstd.</source>
+    <translation>最新消息的样本经 zstd 压缩后缩小了一半以上。</translation></message>
+  <message><source>ACL</source>
+    <translation>ACL</translation></message>
+  <message><source>ACLs of missing topics</source>
+    <translation>不存在的主题的 ACL</translation></message>
+  <message><source>ACLs of missing users</source>
+    <translation>不存在的用户的 ACL</translation></message>
+  <message><source>ACLs that match nobody</source>
+    <translation>不匹配任何人的 ACL</translation></message>
+  <message><source>About %1 of one partition are unread, and retention.bytes is %2.</source>
+    <translation>某个分区约有 %1 未读，而 retention.bytes 为 %2。</translation></message>
+  <message><source>Accept</source>
+    <translation>接受</translation></message>
+  <message><source>Accept a finding of the last review</source>
+    <translation>接受上次巡检的一个风险项</translation></message>
+  <message><source>Accept or reopen a finding</source>
+    <translation>接受或重新打开风险项</translation></message>
+  <message><source>Accept the finding %1</source>
+    <translation>接受风险项 %1</translation></message>
+  <message><source>Accepted findings</source>
+    <translation>已接受的风险项</translation></message>
+  <message><source>Accepted for</source>
+    <translation>接受理由</translation></message>
+  <message><source>Accepted on %1: %2</source>
+    <translation>已于 %1 接受：%2</translation></message>
+  <message><source>Accepted the finding %1</source>
+    <translation>已接受风险项 %1</translation></message>
+  <message><source>Access</source>
+    <translation>访问控制</translation></message>
+  <message><source>Add a replica once three brokers are up.</source>
+    <translation>待有三个 Broker 运行后，添加一个副本。</translation></message>
+  <message><source>Add replicas</source>
+    <translation>添加副本</translation></message>
+  <message><source>Add replicas once every partition has a leader and none is moving.</source>
+    <translation>待每个分区都有 Leader 且没有分区在迁移时，添加副本。</translation></message>
+  <message><source>After</source>
+    <translation>之后</translation></message>
+  <message><source>After the fix</source>
+    <translation>修复后</translation></message>
+  <message><source>All findings are accepted.</source>
+    <translation>所有风险项均已接受。</translation></message>
+  <message><source>All replicas</source>
+    <translation>所有副本</translation></message>
+  <message><source>An abandoned group shows as lag, and makes its topics look read.</source>
+    <translation>已废弃的组会显示为积压，并使其主题看起来仍有人读取。</translation></message>
+  <message><source>Availability</source>
+    <translation>可用性</translation></message>
+  <message><source>Blocked</source>
+    <translation>写入受阻</translation></message>
+  <message><source>Broker</source>
+    <translation>Broker</translation></message>
+  <message><source>Broker %1</source>
+    <translation>Broker %1</translation></message>
+  <message><source>Broker %1 holds %2, and broker %3 only %4.</source>
+    <translation>Broker %1 存有 %2，而 Broker %3 只有 %4。</translation></message>
+  <message><source>Broker %1 is down or behind.</source>
+    <translation>Broker %1 已宕机或落后。</translation></message>
+  <message><source>Broker %1 never compacts, because its log cleaner is off.</source>
+    <translation>Broker %1 从不压实，因为其日志清理器已关闭。</translation></message>
+  <message numerus="yes"><source>Broker %1's disk is full in %2, and %Ln other disk(s) within a month.</source>
+    <translation><numerusform>Broker %1 的磁盘还有%2就会写满，另有 %Ln 个磁盘将在一个月内写满。</numerusform></translation></message>
+  <message><source>Broker %1's disk is full in %2.</source>
+    <translation>Broker %1 的磁盘还有%2就会写满。</translation></message>
+  <message><source>Change settings</source>
+    <translation>更改配置</translation></message>
+  <message><source>Command</source>
+    <translation>命令</translation></message>
+  <message><source>Compacted topics keep every old value there.</source>
+    <translation>压实主题在那里会保留所有旧值。</translation></message>
+  <message><source>Compress</source>
+    <translation>压缩</translation></message>
+  <message><source>Compressed</source>
+    <translation>压缩后</translation></message>
+  <message><source>Compressing %1 would save %2.</source>
+    <translation>压缩 %1 可节省%2。</translation></message>
+  <message numerus="yes"><source>Compressing %Ln topic(s) would save %1.</source>
+    <translation><numerusform>压缩 %Ln 个主题可节省%1。</numerusform></translation></message>
+  <message><source>Consumers</source>
+    <translation>消费者</translation></message>
+  <message numerus="yes"><source>Correct %n denial(s). The clients that they were meant for are then refused.</source>
+    <translation><numerusform>更正 %n 条拒绝规则。之后，规则原本针对的客户端将被拒绝。</numerusform></translation></message>
+  <message><source>Correct ACLs</source>
+    <translation>更正 ACL</translation></message>
+  <message numerus="yes"><source>Delete %Ln topic(s), unless a consumer without a group needs the messages.</source>
+    <translation><numerusform>删除 %Ln 个主题，除非有不属于任何组的消费者需要这些消息。</numerusform></translation></message>
+  <message numerus="yes"><source>Delete %n ACL(s).</source>
+    <translation><numerusform>删除 %n 条 ACL。</numerusform></translation></message>
+  <message><source>Delete ACLs</source>
+    <translation>删除 ACL</translation></message>
+  <message><source>Delete group</source>
+    <translation>删除组</translation></message>
+  <message><source>Delete groups</source>
+    <translation>删除组</translation></message>
+  <message><source>Delete the group.</source>
+    <translation>删除该组。</translation></message>
+  <message><source>Delete the groups.</source>
+    <translation>删除这些组。</translation></message>
+  <message><source>Delete the wide ACLs. No group relies on them, and no topic that was written in the last day is left without a writer.</source>
+    <translation>删除过宽的 ACL。没有组依赖这些 ACL，最近一天内有写入的主题也都仍有可写入的主体。</translation></message>
+  <message><source>Delete topic</source>
+    <translation>删除主题</translation></message>
+  <message><source>Delete topics</source>
+    <translation>删除主题</translation></message>
+  <message><source>Deleting would free %1 on all replicas.</source>
+    <translation>删除后，所有副本合计可释放的空间：%1。</translation></message>
+  <message><source>Disks</source>
+    <translation>磁盘</translation></message>
+  <message><source>Enlarge the disk, add brokers, or keep less of what grows.</source>
+    <translation>扩容磁盘、添加 Broker，或减少增长中的主题所保留的数据。</translation></message>
+  <message><source>Every user has %1.</source>
+    <translation>每个用户都拥有%1。</translation></message>
+  <message><source>Every user may read, write and delete %1.</source>
+    <translation>每个用户都可以读取、写入和删除 %1。</translation></message>
+  <message><source>Evidence</source>
+    <translation>证据</translation></message>
+  <message><source>Extend retention</source>
+    <translation>延长保留</translation></message>
+  <message><source>Finding</source>
+    <translation>风险项</translation></message>
+  <message><source>Findings</source>
+    <translation>风险项</translation></message>
+  <message><source>Fix</source>
+    <translation>修复方法</translation></message>
+  <message><source>Fix a finding</source>
+    <translation>修复风险项</translation></message>
+  <message><source>Found</source>
+    <translation>发现时间</translation></message>
+  <message><source>Give %1 %2 replicas, and let writes go on without one of them.</source>
+    <translation>将 %1 的副本数增至 %2，并允许在缺少其中一个副本时继续写入。</translation></message>
+  <message><source>Give %1 %2 replicas.</source>
+    <translation>将 %1 的副本数增至 %2。</translation></message>
+  <message><source>Give each client its ACLs, and then turn off allow.everyone.if.no.acl.found.</source>
+    <translation>为每个客户端添加所需的 ACL，然后关闭 allow.everyone.if.no.acl.found。</translation></message>
+  <message><source>Give each client the ACLs for its own topics, and then delete the wide ones. Kafka does not say which clients rely on them.</source>
+    <translation>为每个客户端添加其自身主题的 ACL，然后删除过宽的 ACL。Kafka 不会报告哪些客户端依赖这些 ACL。</translation></message>
+  <message><source>Group</source>
+    <translation>组</translation></message>
+  <message><source>ID</source>
+    <translation>ID</translation></message>
+  <message><source>If the in-sync replicas fail, one that lags becomes the leader, and what it lacks is lost.</source>
+    <translation>如果已同步副本发生故障，落后的副本会成为 Leader，其缺少的消息将会丢失。</translation></message>
+  <message numerus="yes"><source>In %Ln topic(s), one partition holds far more than the others.</source>
+    <translation><numerusform>在 %Ln 个主题中，有一个分区的数据远多于其他分区。</numerusform></translation></message>
+  <message><source>It gains %1 a day, and has %2 left.</source>
+    <translation>每天增加 %1，剩余 %2。</translation></message>
+  <message><source>It is one of %1 severe findings.</source>
+    <translation>这是 %1 个严重风险项之一。</translation></message>
+  <message><source>It opens again when it becomes more severe, or touches something new.</source>
+    <translation>当风险项变得更严重或涉及新的对象时，会重新打开。</translation></message>
+  <message><source>Its next message is %1 old, and retention.ms is %2.</source>
+    <translation>该组的下一条消息已存在 %1，而 retention.ms 为 %2。</translation></message>
+  <message><source>Its next message is at least %1 old, and retention.ms is %2.</source>
+    <translation>该组的下一条消息已存在至少 %1，而 retention.ms 为 %2。</translation></message>
+  <message><source>Kafka does not tell about consumers without a group</source>
+    <translation>Kafka 不报告不属于任何组的消费者</translation></message>
+  <message><source>Kafka stores such an ACL without complaint, and never applies it.</source>
+    <translation>Kafka 会保存这样的 ACL 而不报错，但从不应用。</translation></message>
+  <message><source>Keep %1 at its present size, so that new messages push out the oldest.</source>
+    <translation>将 %1 保持在当前大小，使新消息挤掉最旧的消息。</translation></message>
+  <message numerus="yes"><source>Keep %Ln topic(s) at their present size, so that new messages push out the oldest.</source>
+    <translation><numerusform>将 %Ln 个主题保持在当前大小，使新消息挤掉最旧的消息。</numerusform></translation></message>
+  <message><source>Keep the messages longer, and let the group continue at the oldest one.</source>
+    <translation>延长消息的保留时间，并让该组从最旧的消息继续。</translation></message>
+  <message><source>Keep the messages longer, so that the group can catch up.</source>
+    <translation>延长消息的保留时间，以便该组追上。</translation></message>
+  <message><source>Kind</source>
+    <translation>类型</translation></message>
+  <message><source>Last active</source>
+    <translation>最后活动</translation></message>
+  <message><source>Last write</source>
+    <translation>最后写入</translation></message>
+  <message><source>Let the brokers compress new messages with zstd, which every consumer must support.</source>
+    <translation>让 Broker 用 zstd 压缩新消息，所有消费者都必须支持 zstd。</translation></message>
+  <message><source>Let the group continue at the oldest message that is left.</source>
+    <translation>让该组从现存最旧的消息继续。</translation></message>
+  <message><source>Limit each partition to at least twice its present size. Nothing is deleted now.</source>
+    <translation>为每个分区设置上限，至少为其当前大小的两倍。现在不会删除任何内容。</translation></message>
+  <message><source>Limit the size</source>
+    <translation>限制大小</translation></message>
+  <message><source>Lists the trouble that has not happened yet, worst first, and changes nothing. It exits with 3 if a severe finding is not accepted.</source>
+    <translation>列出尚未发生的问题，最严重的在前，不做任何更改。如果有严重风险项未被接受，则以退出码 3 结束。</translation></message>
+  <message><source>Loses quorum</source>
+    <translation>失去仲裁</translation></message>
+  <message><source>Lost</source>
+    <translation>已丢失</translation></message>
+  <message><source>Min ISR</source>
+    <translation>最小 ISR</translation></message>
+  <message><source>Minor</source>
+    <translation>轻微</translation></message>
+  <message><source>Moderate</source>
+    <translation>中等</translation></message>
+  <message numerus="yes"><source>Move %Ln partition(s) (%1) to brokers that hold less.</source>
+    <translation><numerusform>将 %Ln 个分区（%1）迁移到数据较少的 Broker。</numerusform></translation></message>
+  <message><source>Move partitions</source>
+    <translation>迁移分区</translation></message>
+  <message><source>Name</source>
+    <translation>名称</translation></message>
+  <message><source>Narrow access</source>
+    <translation>收紧权限</translation></message>
+  <message><source>Needs brokers</source>
+    <translation>需要更多 Broker</translation></message>
+  <message><source>Neither retention nor compaction removes any message.</source>
+    <translation>保留策略和压实都不会移除任何消息。</translation></message>
+  <message><source>No other finding is severe.</source>
+    <translation>没有其他严重风险项。</translation></message>
+  <message><source>No risks were found in what could be checked.</source>
+    <translation>在能够检查的范围内未发现风险。</translation></message>
+  <message><source>No risks were found.</source>
+    <translation>未发现风险。</translation></message>
+  <message><source>No running group relies on them, but a producer with another kind of login could.</source>
+    <translation>没有运行中的组依赖这些 ACL，但使用其他登录方式的生产者可能依赖。</translation></message>
+  <message><source>Not checked</source>
+    <translation>未检查</translation></message>
+  <message><source>Not checked: %1.</source>
+    <translation>未检查：%1。</translation></message>
+  <message><source>Nothing could be checked.</source>
+    <translation>未能检查任何内容。</translation></message>
+  <message><source>Nothing severe was found in what could be checked.</source>
+    <translation>在能够检查的范围内未发现严重风险。</translation></message>
+  <message><source>Nothing severe was found.</source>
+    <translation>未发现严重风险。</translation></message>
+  <message><source>Now</source>
+    <translation>当前</translation></message>
+  <message><source>Of retention</source>
+    <translation>占保留上限</translation></message>
+  <message><source>Offline</source>
+    <translation>离线</translation></message>
+  <message><source>On all replicas</source>
+    <translation>所有副本合计</translation></message>
+  <message><source>One leaked login would expose every topic, including future ones.</source>
+    <translation>只要一个登录身份泄露，所有主题（包括将来的主题）都会暴露。</translation></message>
+  <message><source>One mistake or leaked login could harm data that belongs to others.</source>
+    <translation>一次失误或一个泄露的登录身份就可能损害他人的数据。</translation></message>
+  <message><source>One partition holds %1 of %2.</source>
+    <translation>一个分区占了 %2 的 %1。</translation></message>
+  <message><source>One partition is at least four times as large as the others on average.</source>
+    <translation>有一个分区的大小至少是其他分区平均值的四倍。</translation></message>
+  <message><source>One severe risk was found.</source>
+    <translation>发现一个严重风险。</translation></message>
+  <message><source>Only the producers can fix this. Let them use keys that spread better, or none.</source>
+    <translation>只有生产者能解决此问题。请让生产者使用分布更均匀的键，或不使用键。</translation></message>
+  <message><source>Partition</source>
+    <translation>分区</translation></message>
+  <message><source>Rack</source>
+    <translation>机架</translation></message>
+  <message><source>Reason</source>
+    <translation>原因</translation></message>
+  <message><source>Reopen</source>
+    <translation>重新打开</translation></message>
+  <message><source>Reopen the finding %1</source>
+    <translation>重新打开风险项 %1</translation></message>
+  <message><source>Reopened the finding %1</source>
+    <translation>已重新打开风险项 %1</translation></message>
+  <message><source>Replace each denial with one that Kafka can match, as its reason says.</source>
+    <translation>根据所列原因，将每条拒绝规则替换为 Kafka 能够匹配的规则。</translation></message>
+  <message numerus="yes"><source>Replace the wide ACLs with %n narrower one(s), for what groups read and what was written in the last day.</source>
+    <translation><numerusform>将过宽的 ACL 替换为 %n 条范围更小的 ACL，涵盖各组读取的内容和最近一天内写入的内容。</numerusform></translation></message>
+  <message><source>Replicas</source>
+    <translation>副本</translation></message>
+  <message><source>Reset offsets</source>
+    <translation>重置偏移量</translation></message>
+  <message><source>Review a cluster</source>
+    <translation>巡检集群</translation></message>
+  <message><source>Review of risks</source>
+    <translation>风险巡检</translation></message>
+  <message><source>Reviews the cluster again, and makes one plan for all that the finding touches.</source>
+    <translation>重新巡检集群，并为该风险项涉及的所有对象生成一个计划。</translation></message>
+  <message><source>Run three controllers.</source>
+    <translation>运行三个控制器。</translation></message>
+  <message><source>Samsa cannot fix this itself. %1</source>
+    <translation>Samsa 无法自行修复此问题。%1</translation></message>
+  <message><source>Samsa has measured another growth than the messages' timestamps tell</source>
+    <translation>Samsa 测得的增长与消息时间戳所显示的不一致</translation></message>
+  <message><source>Set %1 to %2 on %3.</source>
+    <translation>将 %3 的 %1 设为 %2。</translation></message>
+  <message><source>Set %1 to %2 on all brokers.</source>
+    <translation>将所有 Broker 的 %1 设为 %2。</translation></message>
+  <message><source>Set %1 to Kafka's default, %2. Compaction then removes old values for good.</source>
+    <translation>将 %1 设为 Kafka 的默认值 %2。之后压实会永久移除旧值。</translation></message>
+  <message><source>Set a limit</source>
+    <translation>设置上限</translation></message>
+  <message><source>Set authorizer.class.name on the brokers, and give each client its ACLs.</source>
+    <translation>在 Broker 上设置 authorizer.class.name，并为每个客户端添加所需的 ACL。</translation></message>
+  <message><source>Set log.cleaner.enable=true and log.cleaner.threads to at least 1 in the brokers' configuration, and restart them.</source>
+    <translation>在 Broker 的配置中设置 log.cleaner.enable=true，并将 log.cleaner.threads 设为至少 1，然后重启 Broker。</translation></message>
+  <message><source>Set min.insync.replicas of %1 to one less than the number of replicas.</source>
+    <translation>将 %1 的 min.insync.replicas 设为副本数减一。</translation></message>
+  <message><source>Set min.insync.replicas to 2 once the replicas have caught up.</source>
+    <translation>待副本追上后，将 min.insync.replicas 设为 2。</translation></message>
+  <message><source>Set retention.ms or retention.bytes.</source>
+    <translation>设置 retention.ms 或 retention.bytes。</translation></message>
+  <message><source>Severe</source>
+    <translation>严重</translation></message>
+  <message><source>Severity</source>
+    <translation>严重程度</translation></message>
+  <message><source>Share</source>
+    <translation>占比</translation></message>
+  <message><source>Show the evidence of a finding</source>
+    <translation>显示风险项的证据</translation></message>
+  <message><source>Size</source>
+    <translation>大小</translation></message>
+  <message numerus="yes"><source>Spread %Ln partition(s) over the racks.</source>
+    <translation><numerusform>将 %Ln 个分区分散到各机架。</numerusform></translation></message>
+  <message><source>Spread the brokers and the controllers evenly over at least three racks.</source>
+    <translation>将 Broker 和控制器均匀分布到至少三个机架。</translation></message>
+  <message><source>Start broker %1. If it will not return, move its replicas to other brokers.</source>
+    <translation>启动 Broker %1。如果无法恢复，请将其副本迁移到其他 Broker。</translation></message>
+  <message><source>Start more brokers, and then add replicas.</source>
+    <translation>启动更多 Broker，然后添加副本。</translation></message>
+  <message><source>Start the brokers that are down, and let them catch up.</source>
+    <translation>启动已宕机的 Broker，并等待其追上。</translation></message>
+  <message><source>Stop nothing until they have caught up.</source>
+    <translation>在其追上之前，不要停止任何节点。</translation></message>
+  <message><source>Stopping %1 now would lose messages of %2.</source>
+    <translation>现在停止 %1 会导致 %2 丢失消息。</translation></message>
+  <message><source>Stopping %1 now would lose the quorum.</source>
+    <translation>现在停止 %1 会失去仲裁。</translation></message>
+  <message><source>Stopping %1 now would stop writes to %2.</source>
+    <translation>现在停止 %1 会中断对 %2 的写入。</translation></message>
+  <message><source>Stopping %1 would block writes to %2.</source>
+    <translation>停止 %1 会阻塞对 %2 的写入。</translation></message>
+  <message><source>Stopping %1 would lose the quorum or block writes.</source>
+    <translation>停止 %1 会失去仲裁或阻塞写入。</translation></message>
+  <message><source>Stopping %1 would take partitions of %2 offline.</source>
+    <translation>停止 %1 会使 %2 的分区离线。</translation></message>
+  <message><source>Stopping one broker would block writes to %1: both replicas are required.</source>
+    <translation>停止一个 Broker 就会阻塞对 %1 的写入：两个副本缺一不可。</translation></message>
+  <message><source>Stopping one broker would block writes to %1: min.insync.replicas is too high.</source>
+    <translation>停止一个 Broker 就会阻塞对 %1 的写入：min.insync.replicas 过高。</translation></message>
+  <message><source>Stopping one broker would block writes to %1: the brokers' min.insync.replicas is too high.</source>
+    <translation>停止一个 Broker 就会阻塞对 %1 的写入：Broker 的 min.insync.replicas 过高。</translation></message>
+  <message numerus="yes"><source>Stopping one controller would lose the quorum: it has only %n voter(s).</source>
+    <translation><numerusform>停止一个控制器就会失去仲裁：仲裁只有 %n 个投票者。</numerusform></translation></message>
+  <message><source>Take back the acceptance of a finding</source>
+    <translation>撤回对风险项的接受</translation></message>
+  <message><source>That can stop the running group %1.</source>
+    <translation>这可能使运行中的组 %1 停止。</translation></message>
+  <message><source>The brokers %1 are down or behind.</source>
+    <translation>Broker %1 已宕机或落后。</translation></message>
+  <message><source>The brokers allow everyone where no ACL exists.</source>
+    <translation>在没有 ACL 的地方，Broker 允许所有人访问。</translation></message>
+  <message><source>The brokers differ by %1.</source>
+    <translation>Broker 之间相差 %1。</translation></message>
+  <message><source>The brokers stand in too few racks, so moving replicas does not help.</source>
+    <translation>Broker 所在的机架太少，因此迁移副本无济于事。</translation></message>
+  <message><source>The cluster has no authorizer, so every client may do everything.</source>
+    <translation>集群没有授权器，因此任何客户端都可以执行任何操作。</translation></message>
+  <message numerus="yes"><source>The disk that %Ln broker(s) share is full in %1.</source>
+    <translation><numerusform>%Ln 个 Broker 共用的磁盘还有%1就会写满。</numerusform></translation></message>
+  <message><source>The finding stays accepted until it becomes more severe, or touches more than %1.</source>
+    <translation>该风险项将保持已接受状态，直到变得更严重，或涉及 %1 以外的对象。</translation></message>
+  <message><source>The finding will count as open again.</source>
+    <translation>该风险项将重新算作待处理。</translation></message>
+  <message><source>The fix: %1</source>
+    <translation>修复方法：%1</translation></message>
+  <message><source>The log cleaner leaves every message alone that is younger than min.compaction.lag.ms.</source>
+    <translation>日志清理器不会处理存在时间短于 min.compaction.lag.ms 的消息。</translation></message>
+  <message><source>The log cleaner leaves the active segment alone, which neither fills nor reaches segment.ms.</source>
+    <translation>日志清理器不会处理活动日志段，而该日志段既写不满，也达不到 segment.ms。</translation></message>
+  <message><source>The log cleaner waits until the new part of a partition exceeds min.cleanable.dirty.ratio.</source>
+    <translation>日志清理器会等到分区中新数据的比例超过 min.cleanable.dirty.ratio。</translation></message>
+  <message><source>The messages at its offsets were deleted, so auto.offset.reset decides where it continues.</source>
+    <translation>该组偏移量处的消息已被删除，因此由 auto.offset.reset 决定从何处继续。</translation></message>
+  <message><source>The topic %1 has ACLs, but does not exist.</source>
+    <translation>主题 %1 有 ACL，但并不存在。</translation></message>
+  <message><source>This is not certain, because %1.</source>
+    <translation>这并不确定。原因：%1。</translation></message>
+  <message><source>Too many replicas of a partition share a rack.</source>
+    <translation>同一分区有过多副本位于同一机架。</translation></message>
+  <message><source>Topic</source>
+    <translation>主题</translation></message>
+  <message><source>Unclean</source>
+    <translation>未同步选举</translation></message>
+  <message><source>Undo reopens the finding.</source>
+    <translation>撤销将重新打开该风险项。</translation></message>
+  <message><source>Undo restores the previous acceptance.</source>
+    <translation>撤销将恢复之前的接受记录。</translation></message>
+  <message><source>Unread</source>
+    <translation>未读</translation></message>
+  <message><source>Unread since</source>
+    <translation>未读起始时间</translation></message>
+  <message><source>Voter</source>
+    <translation>投票者</translation></message>
+  <message><source>Waste</source>
+    <translation>浪费</translation></message>
+  <message><source>What</source>
+    <translation>内容</translation></message>
+  <message><source>What grows</source>
+    <translation>增长来源</translation></message>
+  <message><source>What was checked</source>
+    <translation>已检查的内容</translation></message>
+  <message><source>While the followers lag, a write with acks=all is confirmed by the leader alone.</source>
+    <translation>Follower 落后期间，acks=all 的写入仅由 Leader 确认。</translation></message>
+  <message><source>Whoever can connect may read and delete every topic.</source>
+    <translation>任何能连接的人都可以读取和删除所有主题。</translation></message>
+  <message><source>Whoever gets a login of this name inherits these rights.</source>
+    <translation>任何获得同名登录身份的人都会继承这些权限。</translation></message>
+  <message><source>Why the risk is acceptable.</source>
+    <translation>该风险可以接受的理由。</translation></message>
+  <message><source>Without a quorum, no leader is elected and no topic can be changed.</source>
+    <translation>失去仲裁后，无法选举 Leader，也无法更改任何主题。</translation></message>
+  <message><source>Writes with acks=all need every replica, so one stopped broker blocks them.</source>
+    <translation>acks=all 的写入需要所有副本，因此只要一个 Broker 停止，写入就会受阻。</translation></message>
+  <message><source>abandoned groups</source>
+    <translation>已废弃的组</translation></message>
+  <message><source>about %1</source>
+    <translation>约 %1</translation></message>
+  <message numerus="yes"><source>about %Ln day(s)</source>
+    <translation><numerusform>约 %Ln 天</numerusform></translation></message>
+  <message><source>all brokers</source>
+    <translation>所有 Broker</translation></message>
+  <message><source>an unknown size</source>
+    <translation>大小未知</translation></message>
+  <message><source>broker %1</source>
+    <translation>Broker %1</translation></message>
+  <message><source>broker %1 did not report its disks</source>
+    <translation>Broker %1 未报告其磁盘</translation></message>
+  <message><source>brokers that must not stop now</source>
+    <translation>当前不能停止的 Broker</translation></message>
+  <message><source>cancelled</source>
+    <translation>已取消</translation></message>
+  <message><source>certificates are mapped to plain user names</source>
+    <translation>证书被映射为普通用户名</translation></message>
+  <message><source>disks that will fill</source>
+    <translation>将会写满的磁盘</translation></message>
+  <message><source>every right on %1</source>
+    <translation>对 %1 的全部权限</translation></message>
+  <message><source>give the reason why this finding is acceptable</source>
+    <translation>请说明此风险项可以接受的理由</translation></message>
+  <message><source>groups near the retention limit</source>
+    <translation>接近保留上限的组</translation></message>
+  <message><source>in about %1</source>
+    <translation>约 %1后</translation></message>
+  <message><source>it comes from a sample of the newest messages</source>
+    <translation>该值来自最新消息的样本</translation></message>
+  <message><source>it is estimated from the messages' timestamps until Samsa has measured this disk for three days</source>
+    <translation>在 Samsa 测量此磁盘满三天之前，该值根据消息的时间戳估算</translation></message>
+  <message><source>less than a day</source>
+    <translation>不到一天</translation></message>
+  <message><source>name one of these findings: %1</source>
+    <translation>请指定以下风险项之一：%1</translation></message>
+  <message><source>no SCRAM login</source>
+    <translation>没有 SCRAM 登录身份</translation></message>
+  <message><source>no group reads it</source>
+    <translation>没有组读取</translation></message>
+  <message><source>no group reads them</source>
+    <translation>没有组读取</translation></message>
+  <message><source>one of the brokers %1</source>
+    <translation>Broker %1 中的任意一个</translation></message>
+  <message><source>one of the racks %1</source>
+    <translation>机架 %1 中的任意一个</translation></message>
+  <message><source>rack %1</source>
+    <translation>机架 %1</translation></message>
+  <message><source>replicas that share a rack</source>
+    <translation>位于同一机架的副本</translation></message>
+  <message><source>review the cluster</source>
+    <translation>巡检集群</translation></message>
+  <message><source>single replicas</source>
+    <translation>单副本</translation></message>
+  <message><source>skewed brokers</source>
+    <translation>数据倾斜的 Broker</translation></message>
+  <message><source>skewed partitions</source>
+    <translation>数据倾斜的分区</translation></message>
+  <message><source>some groups</source>
+    <translation>部分组</translation></message>
+  <message><source>some partitions' messages</source>
+    <translation>部分分区的消息</translation></message>
+  <message><source>some topics</source>
+    <translation>部分主题</translation></message>
+  <message><source>some topics' settings</source>
+    <translation>部分主题的配置</translation></message>
+  <message><source>the ACLs</source>
+    <translation>ACL</translation></message>
+  <message><source>the brokers also accept logins that Kafka cannot list</source>
+    <translation>Broker 还接受 Kafka 无法列出的登录身份</translation></message>
+  <message><source>the brokers do not report the size of their disks</source>
+    <translation>Broker 不报告其磁盘的大小</translation></message>
+  <message><source>the brokers do not say whether it is a super user anyway</source>
+    <translation>Broker 未说明该主体是否本来就是超级用户</translation></message>
+  <message><source>the brokers' disks</source>
+    <translation>Broker 的磁盘</translation></message>
+  <message><source>the brokers' settings</source>
+    <translation>Broker 的配置</translation></message>
+  <message><source>the cluster did not report them</source>
+    <translation>集群未报告这些内容</translation></message>
+  <message><source>the cluster does not report %1</source>
+    <translation>集群不报告 %1</translation></message>
+  <message><source>the cluster was not asked</source>
+    <translation>未向集群查询</translation></message>
+  <message><source>the cluster's logins are kept outside Kafka</source>
+    <translation>集群的登录身份保存在 Kafka 之外</translation></message>
+  <message><source>the controller quorum</source>
+    <translation>控制器仲裁</translation></message>
+  <message><source>the finding is already accepted</source>
+    <translation>该风险项已被接受</translation></message>
+  <message><source>the finding is not accepted</source>
+    <translation>该风险项未被接受</translation></message>
+  <message><source>the group's next message was not read</source>
+    <translation>未读取该组的下一条消息</translation></message>
+  <message><source>the groups</source>
+    <translation>组</translation></message>
+  <message><source>the messages of %1 could not be read (%2)</source>
+    <translation>无法读取 %1 的消息（%2）</translation></message>
+  <message><source>the number of racks</source>
+    <translation>机架数量</translation></message>
+  <message><source>the profile cannot be used (%1)</source>
+    <translation>无法使用 Profile（%1）</translation></message>
+  <message><source>the reassignments</source>
+    <translation>重分配</translation></message>
+  <message><source>the review has no such finding; see samsa review</source>
+    <translation>巡检中没有此风险项；请参见 samsa review</translation></message>
+  <message><source>the size of the quorum</source>
+    <translation>仲裁规模</translation></message>
+  <message><source>the topics' settings</source>
+    <translation>主题的配置</translation></message>
+  <message><source>the users</source>
+    <translation>用户</translation></message>
+  <message><source>their offsets could not be read</source>
+    <translation>无法读取其偏移量</translation></message>
+  <message><source>this login may not read %1</source>
+    <translation>此登录身份无权读取 %1</translation></message>
+  <message><source>this was not checked, because %1</source>
+    <translation>此项未检查（原因：%1）</translation></message>
+  <message><source>topics that are neither written nor read</source>
+    <translation>既无写入也无读取的主题</translation></message>
+  <message><source>topics that are never compacted</source>
+    <translation>从不被压实的主题</translation></message>
+  <message><source>topics that grow without limit</source>
+    <translation>无限制增长的主题</translation></message>
+  <message><source>topics that need every replica</source>
+    <translation>需要所有副本的主题</translation></message>
+  <message><source>topics that no ACL protects</source>
+    <translation>没有 ACL 保护的主题</translation></message>
+  <message><source>unclean elections</source>
+    <translation>未同步 Leader 选举</translation></message>
+  <message><source>what compression would save</source>
+    <translation>压缩可节省的空间</translation></message>
+  <message><source>which findings are accepted</source>
+    <translation>哪些风险项已被接受</translation></message>
+  <message><source>wide rights</source>
+    <translation>过宽的权限</translation></message>
+  <message><source>within %1</source>
+    <translation>%1内</translation></message>
+  <message><source>writes that one replica confirms</source>
+    <translation>仅由一个副本确认的写入</translation></message>
+</context>
+<context>
   <name>SaveText</name>
   <message><source>%1 cannot be written: %2</source>
     <translation>无法写入 %1：%2</translation></message>
+  <message><source>Save the report</source>
+    <translation>保存报告</translation></message>
   <message><source>Saved as %1.</source>
     <translation>已保存为 %1。</translation></message>
 </context>
@@ -18242,20 +19015,36 @@
 </context>
 <context>
   <name>State</name>
+  <message><source>%1 already has all that can be promoted from %2.</source>
+    <translation>%1 已拥有可从 %2 推送的全部内容。</translation></message>
   <message numerus="yes"><source>%1 and %n more</source>
     <translation><numerusform>%1 及另外 %n 个</numerusform></translation></message>
+  <message><source>%1 could be read only in part</source>
+    <translation>只能读取 %1 的部分内容</translation></message>
   <message><source>%1 could not be read: %2</source>
     <translation>无法读取 %1：%2</translation></message>
   <message><source>%1 from %2</source>
     <translation>%1，来自 %2</translation></message>
+  <message><source>%1 has no authorizer, so it has no ACLs</source>
+    <translation>%1 没有授权器，因此没有 ACL</translation></message>
   <message><source>%1 has no content. Write [] if it is meant to be empty.</source>
     <translation>%1 没有内容。如果应为空，请写 []。</translation></message>
   <message><source>%1 has no content. Write {} if it is meant to be empty.</source>
     <translation>%1 没有内容。如果应为空，请写 {}。</translation></message>
+  <message><source>%1 has no schema registry</source>
+    <translation>%1 没有 Schema Registry</translation></message>
+  <message><source>%1 has no such ACLs</source>
+    <translation>%1 没有这样的 ACL</translation></message>
+  <message><source>%1 has no such subject</source>
+    <translation>%1 没有此 Subject</translation></message>
+  <message><source>%1 has no such topic</source>
+    <translation>%1 没有此主题</translation></message>
   <message><source>%1 has no value. Put quotes around an empty text or the word null.</source>
     <translation>%1 没有值。空文本或单词 null 请加引号。</translation></message>
   <message><source>%1 is not a valid value for %2. %3</source>
     <translation>%1 不是 %2 的有效值。%3</translation></message>
+  <message><source>%1 is version %2 of %3</source>
+    <translation>%1 是 %3 的版本 %2</translation></message>
   <message><source>%1 must be a list, with a dash before each item or in square brackets.</source>
     <translation>%1 必须是列表：每项前加短横线，或放在方括号中。</translation></message>
   <message><source>%1 must be a map, with lines of the form KEY: VALUE.</source>
@@ -18268,10 +19057,20 @@
     <translation>%1 不能为空。</translation></message>
   <message><source>%1 needs the key %2.</source>
     <translation>%1 需要键 %2。</translation></message>
+  <message><source>%1 were not compared: %2.</source>
+    <translation>未比较 %1：%2。</translation></message>
+  <message><source>%1 will get %2 from %3. No messages are copied.</source>
+    <translation>%1 将从 %3 获得 %2。不会复制任何消息。</translation></message>
+  <message><source>%1 will get the settings of %2 from %3, and data will be lost.</source>
+    <translation>%1 将从 %3 获得 %2 的配置，并且会丢失数据。</translation></message>
+  <message><source>%1, version %2</source>
+    <translation>%1，版本 %2</translation></message>
   <message numerus="yes"><source>%Ln created</source>
     <translation><numerusform>创建 %Ln 项</numerusform></translation></message>
   <message numerus="yes"><source>%Ln deleted</source>
     <translation><numerusform>删除 %Ln 项</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln more line(s) differ</source>
+    <translation><numerusform>另有 %Ln 行不同</numerusform></translation></message>
   <message numerus="yes"><source>%Ln updated</source>
     <translation><numerusform>更新 %Ln 项</numerusform></translation></message>
   <message numerus="yes"><source>%n ACL(s)</source>
@@ -18282,10 +19081,14 @@
     <translation><numerusform>%n 个 Subject</numerusform></translation></message>
   <message><source>'%1' is not a valid topic name. A name has 1 to 249 letters, digits, dots, underscores and hyphens.</source>
     <translation>“%1”不是有效的主题名称。名称由 1 到 249 个字母、数字、点、下划线和连字符组成。</translation></message>
+  <message><source>--with-schemas, --with-acls, --prune and --replicas apply only to a topic</source>
+    <translation>--with-schemas、--with-acls、--prune 和 --replicas 仅适用于主题</translation></message>
   <message><source>A new connector needs its secrets, but the file masks %1. Use a reference such as ${file:PATH:KEY}, or create the connector first.</source>
     <translation>新连接器需要其机密信息，但文件隐去了 %1。请使用 ${file:PATH:KEY} 之类的引用，或先创建连接器。</translation></message>
   <message><source>A prefix leaves out the brokers' settings.</source>
     <translation>指定前缀时不包含 Broker 的配置。</translation></message>
+  <message><source>A schema that it refers to differs.</source>
+    <translation>其引用的某个 Schema 不同。</translation></message>
   <message><source>A state file cannot hold %1, because it is a secret, a throttle or a setting of one machine.</source>
     <translation>状态文件不能包含 %1，因为它是机密、限流或仅针对单台机器的配置。</translation></message>
   <message><source>A subject needs a name.</source>
@@ -18300,6 +19103,10 @@
     <translation>使文件适应开发集群：将副本数降至 Broker 数量，并跳过连接器以及集群不具备的内容。</translation></message>
   <message><source>Allow %1</source>
     <translation>允许 %1</translation></message>
+  <message><source>Also promote the ACLs that name exactly this topic.</source>
+    <translation>同时推送精确指定此主题的 ACL。</translation></message>
+  <message><source>Also promote the subjects that are named after the topic.</source>
+    <translation>同时推送以该主题命名的 Subject。</translation></message>
   <message><source>Applied the state: %1</source>
     <translation>已应用状态：%1</translation></message>
   <message><source>Apply exactly the plan that state plan --output has saved, instead of FILE. It is refused if the cluster has changed since.</source>
@@ -18310,6 +19117,12 @@
     <translation>Broker 配置</translation></message>
   <message><source>Check a state file without a cluster</source>
     <translation>在没有集群的情况下检查状态文件</translation></message>
+  <message><source>Compare only this part.</source>
+    <translation>只比较这一部分。</translation></message>
+  <message><source>Compare topics of the same name, even if MirrorMaker gives copies a prefix.</source>
+    <translation>比较同名主题，即使 MirrorMaker 为镜像主题添加了前缀。</translation></message>
+  <message><source>Compare two clusters</source>
+    <translation>比较两个集群</translation></message>
   <message><source>Connector %1</source>
     <translation>连接器 %1</translation></message>
   <message><source>Connectors</source>
@@ -18330,10 +19143,16 @@
     <translation>是否指 %1？</translation></message>
   <message><source>Do not count what only the cluster has as drift.</source>
     <translation>仅集群中存在的内容不算作漂移。</translation></message>
+  <message><source>Each topic of %1 is compared with its copy, %2.</source>
+    <translation>%1 的每个主题都与其镜像 %2 比较。</translation></message>
+  <message><source>Give this cluster a topic, a subject or ACLs of another one</source>
+    <translation>将另一个集群的主题、Subject 或 ACL 推送到此集群</translation></message>
   <message><source>Impossible</source>
     <translation>无法执行</translation></message>
   <message><source>It changes nothing. The exit code is 3 if there is any drift, or if what could not be read may hide some.</source>
     <translation>不做任何更改。如有漂移，或无法读取的部分可能存在漂移，退出码为 3。</translation></message>
+  <message><source>It copies no messages, and changes only what you name. `samsa mirror compare` lists how any two clusters differ.</source>
+    <translation>不复制消息，只更改指定的内容。`samsa mirror compare` 可列出任意两个集群的差异。</translation></message>
   <message><source>It creates and updates, and deletes only with --prune. A section that the file omits is not managed. If the file has a mistake, or asks for something impossible, nothing is applied.</source>
     <translation>执行创建和更新，仅在指定 --prune 时删除。文件省略的部分不受管理。如果文件有误或要求无法实现，则不应用任何内容。</translation></message>
   <message><source>It is kept, because %1 refers to it.</source>
@@ -18356,12 +19175,16 @@
     <translation>%1 由 Kafka 自行管理。请将其从文件中移除。</translation></message>
   <message><source>Kafka refuses a name that differs from %1 only in dots and underscores.</source>
     <translation>Kafka 会拒绝与 %1 仅在点和下划线上不同的名称。</translation></message>
+  <message><source>Keep the topic's name, even if MirrorMaker gives copies a prefix.</source>
+    <translation>保留主题名称，即使 MirrorMaker 会给数据拷贝加上前缀。</translation></message>
   <message><source>Line %1 already has this ACL.</source>
     <translation>第 %1 行已有此 ACL。</translation></message>
   <message><source>Line %1 already has this quota.</source>
     <translation>第 %1 行已有此配额。</translation></message>
   <message><source>Make a cluster match a state file</source>
     <translation>使集群与状态文件一致</translation></message>
+  <message><source>Neither cluster names a schema registry, so no schemas were compared.</source>
+    <translation>两个集群都未指定 Schema Registry，因此未比较 Schema。</translation></message>
   <message><source>No plugin declares these settings of connectors, and they are exported in clear: %1. If one is a secret, list it in the connection's setting connect.NAME.hide.</source>
     <translation>没有插件声明连接器的这些配置，它们会以明文导出：%1。如果其中有机密，请将其列入连接的 connect.NAME.hide 配置。</translation></message>
   <message><source>Not in the file</source>
@@ -18370,6 +19193,8 @@
     <translation>未应用任何内容。请更正文件，或按类型或前缀排除这些项。</translation></message>
   <message><source>Nothing was compared, because no name starts with %1. Check the prefix.</source>
     <translation>没有以 %1 开头的名称，因此未比较任何内容。请检查前缀。</translation></message>
+  <message><source>On %1: %2</source>
+    <translation>在 %1 上：%2</translation></message>
   <message><source>On this %1 plan, the file must give the topic's whole name, %2.</source>
     <translation>在此 %1 套餐中，文件必须写出主题的完整名称：%2。</translation></message>
   <message><source>Only names that start like this: those of topics, subjects and connectors, the resources of ACLs, and the users and client IDs of quotas.</source>
@@ -18378,6 +19203,14 @@
     <translation>仅限此类别。</translation></message>
   <message><source>Open schema</source>
     <translation>打开 Schema</translation></message>
+  <message><source>Promote</source>
+    <translation>推送</translation></message>
+  <message><source>Promote %1 to %2</source>
+    <translation>将 %1 推送到 %2</translation></message>
+  <message><source>Promote only the principal's ACLs for this name.</source>
+    <translation>仅推送该主体针对此名称的 ACL。</translation></message>
+  <message><source>Promoted %1 to %2</source>
+    <translation>已将 %1 推送到 %2</translation></message>
   <message><source>Quota of %1</source>
     <translation>%1 的配额</translation></message>
   <message><source>Quotas</source>
@@ -18390,6 +19223,8 @@
     <translation>为 %1 注册 Schema</translation></message>
   <message><source>Registered %1, version %2</source>
     <translation>已注册 %1，版本 %2</translation></message>
+  <message><source>Remove the topic's settings that the source does not set.</source>
+    <translation>移除该主题在来源中未设置的配置。</translation></message>
   <message><source>Replicas are lowered to the number of brokers for %1.</source>
     <translation>%1 的副本数将降至 Broker 数量。</translation></message>
   <message><source>Samsa's YAML, Strimzi's resources or Terraform's.</source>
@@ -18398,14 +19233,20 @@
     <translation>%1 的 Schema</translation></message>
   <message><source>Schemas</source>
     <translation>Schema</translation></message>
+  <message><source>Settings</source>
+    <translation>配置</translation></message>
   <message><source>Settings of %1</source>
     <translation>%1 的配置</translation></message>
   <message><source>Show how a cluster differs from a state file</source>
     <translation>显示集群与状态文件的差异</translation></message>
+  <message><source>Shows differences in topics, their settings, ACLs and the newest schemas. It exits with 3 if there are any, or if a part could not be compared. To remove a difference, use `samsa state promote`.</source>
+    <translation>显示主题、主题配置、ACL 和最新 Schema 的差异。如果存在差异或有部分内容无法比较，则以退出码 3 结束。要消除差异，请使用 `samsa state promote`。</translation></message>
   <message><source>State</source>
     <translation>状态</translation></message>
   <message><source>Subjects</source>
     <translation>Subject</translation></message>
+  <message><source>TOPIC</source>
+    <translation>TOPIC</translation></message>
   <message><source>Text</source>
     <translation>文本</translation></message>
   <message><source>The ACL</source>
@@ -18462,6 +19303,10 @@
     <translation>键必须是 Broker 的 ID，例如 1。</translation></message>
   <message><source>The login that you are using loses access to %1, unless it is a super user.</source>
     <translation>当前登录身份将失去对 %1 的访问权限，除非它是超级用户。</translation></message>
+  <message><source>The other saved connection or local cluster.</source>
+    <translation>另一个已保存的连接或本地集群。</translation></message>
+  <message><source>The other topics of %1 are left out.</source>
+    <translation>%1 的其他主题不在比较之列。</translation></message>
   <message><source>The quota</source>
     <translation>该配额</translation></message>
   <message><source>The reference</source>
@@ -18470,6 +19315,10 @@
     <translation>只有在应用前面的步骤之后，Registry 才能检查其新版本。</translation></message>
   <message><source>The registry does not list all of its subjects.</source>
     <translation>Schema Registry 未列出全部 Subject。</translation></message>
+  <message><source>The replication factor of a new topic. Without it, the topic has the source's, as far as there are brokers.</source>
+    <translation>新主题的副本因子。不指定时，在 Broker 数量允许的范围内沿用来源的副本因子。</translation></message>
+  <message><source>The saved connection or local cluster that has it.</source>
+    <translation>拥有该内容的已保存连接或本地集群。</translation></message>
   <message><source>The schema will become version %2 of %1.</source>
     <translation>该 Schema 将成为 %1 的版本 %2。</translation></message>
   <message><source>The secret differs.</source>
@@ -18478,10 +19327,16 @@
     <translation>无法读取以下 Broker 的配置：%1（%2）。</translation></message>
   <message><source>The state consists of broker settings, topics, ACLs, quotas, schemas and connectors, without secrets. If something could not be read, the export says so and the exit code is 3.</source>
     <translation>状态包括 Broker 配置、主题、ACL、配额、Schema 和连接器，不含机密。如有内容无法读取，导出结果会注明，退出码为 3。</translation></message>
+  <message><source>The topic keeps these settings, which it does not have on %1, unless you remove them (--prune): %2.</source>
+    <translation>该主题在 %1 上没有以下配置，除非将其移除（--prune），否则会保留：%2。</translation></message>
+  <message><source>The topic, subject or principal on the source.</source>
+    <translation>来源中的主题、Subject 或主体。</translation></message>
   <message><source>The value must be %1.</source>
     <translation>值必须是 %1。</translation></message>
   <message><source>The versions of a new subject are registered even if they are incompatible.</source>
     <translation>新 Subject 的各版本即使互不兼容也会注册。</translation></message>
+  <message><source>These ACLs would match nobody here, and are skipped: %1.</source>
+    <translation>以下 ACL 在此处不会匹配任何人，将被跳过：%1。</translation></message>
   <message><source>These are not in the file, and only pruning deletes them: %1.</source>
     <translation>以下各项不在文件中，只有选择删除多余项时才会删除：%1。</translation></message>
   <message><source>These connectors are skipped: %1.</source>
@@ -18500,6 +19355,8 @@
     <translation>以下主题保留多出的分区：%1。</translation></message>
   <message><source>These topics keep their number of replicas: %1.</source>
     <translation>以下主题保持现有副本数：%1。</translation></message>
+  <message><source>This ACL cannot work: %1.</source>
+    <translation>此 ACL 无法生效：%1。</translation></message>
   <message><source>This cluster does not have these brokers, so their settings are skipped: %1.</source>
     <translation>此集群没有以下 Broker，因此跳过其配置：%1。</translation></message>
   <message><source>This cluster does not have these settings, so they are skipped: %1.</source>
@@ -18544,26 +19401,44 @@
     <translation>请使用以下之一：%1。</translation></message>
   <message><source>Versions of these subjects are skipped, because what they refer to is missing: %1.</source>
     <translation>以下 Subject 的部分版本因引用的内容缺失而被跳过：%1。</translation></message>
+  <message><source>What to promote.</source>
+    <translation>要推送的内容。</translation></message>
   <message><source>Write a cluster's state as code</source>
     <translation>将集群状态写成代码</translation></message>
+  <message><source>a broker is down, so the topic would get too few replicas; wait for the broker, or choose their number (--replicas)</source>
+    <translation>有 Broker 已宕机，主题的副本会过少；请等待该 Broker 恢复，或指定副本数（--replicas）</translation></message>
   <message><source>a newer version of Samsa saved this plan</source>
     <translation>此计划由更新版本的 Samsa 保存</translation></message>
   <message><source>a saved plan has its own options</source>
     <translation>已保存的计划自带选项</translation></message>
   <message><source>all subjects</source>
     <translation>所有 Subject</translation></message>
+  <message><source>authorizer</source>
+    <translation>授权器</translation></message>
   <message><source>give either a state file, or a plan with --saved</source>
     <translation>请提供状态文件，或用 --saved 提供计划</translation></message>
+  <message><source>it applies only to a new topic, and %1 exists</source>
+    <translation>这仅适用于新主题，而 %1 已存在</translation></message>
+  <message><source>it could not be read completely on %1: %2</source>
+    <translation>无法在 %1 上完整读取：%2</translation></message>
+  <message><source>it has no counterpart in the mirror between %1 and %2; to promote it under its own name, compare the same names (--same-names)</source>
+    <translation>在 %1 与 %2 之间的镜像中没有对应项；要以原名称推送，请按相同名称比较（--same-names）</translation></message>
   <message><source>it has no partitions yet</source>
     <translation>尚无分区</translation></message>
+  <message><source>it is an internal topic, which its own program creates</source>
+    <translation>这是内部主题，由其所属程序创建</translation></message>
   <message><source>it lacks the step “%1”</source>
     <translation>缺少步骤“%1”</translation></message>
   <message><source>it lacks the warning “%1”</source>
     <translation>缺少警告“%1”</translation></message>
+  <message><source>it must be at least 1</source>
+    <translation>必须至少为 1</translation></message>
   <message><source>it needs --format %1</source>
     <translation>需要 --format %1</translation></message>
   <message><source>it needs a value</source>
     <translation>需要一个值</translation></message>
+  <message><source>it needs a value, and --kind acls</source>
+    <translation>需要一个值，并且需要 --kind acls</translation></message>
   <message><source>it was made for another cluster, %1</source>
     <translation>它是为另一个集群 %1 生成的</translation></message>
   <message><source>its compatibility is still NONE, because it could not be restored: %1</source>
@@ -18574,10 +19449,20 @@
     <translation>没有在线的 Broker</translation></message>
   <message><source>not managed</source>
     <translation>未管理</translation></message>
+  <message><source>off</source>
+    <translation>关闭</translation></message>
+  <message><source>on</source>
+    <translation>开启</translation></message>
   <message><source>read the state</source>
     <translation>读取状态</translation></message>
+  <message><source>schema ID</source>
+    <translation>Schema ID</translation></message>
   <message><source>something that it would change</source>
     <translation>它要更改的某个对象</translation></message>
+  <message><source>subject</source>
+    <translation>Subject</translation></message>
+  <message><source>the ACLs of %1</source>
+    <translation>%1 的 ACL</translation></message>
   <message><source>the broker did not answer</source>
     <translation>Broker 未响应</translation></message>
   <message><source>the broker is down</source>
@@ -18590,6 +19475,8 @@
     <translation>导出不完整</translation></message>
   <message><source>the plan sets a connector's secret, and a saved plan holds none. Use a reference such as ${file:PATH:KEY}, or apply the connectors separately</source>
     <translation>该计划设置了连接器的机密，而保存的计划不包含机密。请使用 ${file:PATH:KEY} 之类的引用，或单独应用连接器</translation></message>
+  <message><source>the promotion has not been planned</source>
+    <translation>尚未为此次推送生成计划</translation></message>
   <message><source>the saved plan no longer fits: %1. Nothing was changed; make a new plan</source>
     <translation>已保存的计划不再适用：%1。未做任何更改；请生成新计划</translation></message>
   <message><source>the schema became version %1 instead of %2; apply the file again</source>
@@ -18600,8 +19487,14 @@
     <translation>步骤“%1”不再适用</translation></message>
   <message><source>there is no such kind</source>
     <translation>没有此类别</translation></message>
+  <message><source>they could not be read on %1</source>
+    <translation>无法在 %1 上读取</translation></message>
   <message><source>this is not a file that state plan --output has written</source>
     <translation>这不是 state plan --output 写入的文件</translation></message>
+  <message><source>this login is not allowed to describe it</source>
+    <translation>此登录身份对其没有 Describe 权限</translation></message>
+  <message><source>topic</source>
+    <translation>主题</translation></message>
   <message><source>version %1</source>
     <translation>版本 %1</translation></message>
 </context>
@@ -18914,6 +19807,10 @@
     <translation>“samsa --help”可列出命令。%1</translation></message>
   <message numerus="yes"><source>(%Ln internal topic(s))</source>
     <translation><numerusform>（%Ln 个内部主题）</numerusform></translation></message>
+  <message><source>(cluster)</source>
+    <translation>（集群）</translation></message>
+  <message><source>(default)</source>
+    <translation>（默认）</translation></message>
   <message><source>; did you mean %1?</source>
     <translation>；是否想写 %1？</translation></message>
   <message><source>; to create it, run: %1</source>
@@ -18930,12 +19827,16 @@
     <translation>重启没有可撤销的内容。</translation></message>
   <message><source>A schema is text. Write schema: | and indent it on the next lines.</source>
     <translation>Schema 是文本。请写 schema: |，并在随后各行缩进书写。</translation></message>
+  <message><source>Access</source>
+    <translation>访问权限</translation></message>
   <message><source>Action</source>
     <translation>操作</translation></message>
   <message><source>Active tasks</source>
     <translation>活动任务</translation></message>
   <message><source>Address</source>
     <translation>地址</translation></message>
+  <message><source>After the fix</source>
+    <translation>修复后</translation></message>
   <message><source>All replicas are in sync.</source>
     <translation>所有副本均已同步。</translation></message>
   <message><source>Also fits</source>
@@ -18982,6 +19883,8 @@
     <translation>Connect 集群</translation></message>
   <message><source>DATA LOSS</source>
     <translation>数据丢失</translation></message>
+  <message><source>Deciding ACL</source>
+    <translation>起决定作用的 ACL</translation></message>
   <message><source>Detail</source>
     <translation>详情</translation></message>
   <message><source>Diagnosis</source>
@@ -18990,12 +19893,14 @@
     <translation>差异</translation></message>
   <message><source>Direction</source>
     <translation>方向</translation></message>
+  <message><source>Disk use</source>
+    <translation>磁盘使用率</translation></message>
   <message><source>Drift</source>
     <translation>漂移</translation></message>
   <message><source>End</source>
     <translation>末尾</translation></message>
-  <message><source>Ends the process immediately, like kill -9. Other brokers take over its partitions.</source>
-    <translation>立即结束进程，相当于 kill -9。其他 Broker 会接管其分区。</translation></message>
+  <message><source>Ends the process immediately, like kill -9.</source>
+    <translation>立即结束进程，如同 kill -9。</translation></message>
   <message><source>Error</source>
     <translation>错误</translation></message>
   <message><source>Errors</source>
@@ -19006,16 +19911,24 @@
     <translation>所有配置均为 Kafka 的默认值。</translation></message>
   <message><source>Exact</source>
     <translation>精确</translation></message>
+  <message><source>Except from</source>
+    <translation>排除的主机</translation></message>
+  <message><source>Expected</source>
+    <translation>预计</translation></message>
   <message><source>Field</source>
     <translation>字段</translation></message>
   <message><source>File</source>
     <translation>文件</translation></message>
   <message><source>First offset</source>
     <translation>首个偏移量</translation></message>
+  <message><source>For</source>
+    <translation>适用于</translation></message>
   <message><source>Freezes the process until it is resumed.</source>
     <translation>冻结进程，直到恢复为止。</translation></message>
   <message><source>From version %1 to %2</source>
     <translation>从版本 %1 到 %2</translation></message>
+  <message><source>Full on %1</source>
+    <translation>%1 写满</translation></message>
   <message><source>Group</source>
     <translation>组</translation></message>
   <message><source>Host</source>
@@ -19088,6 +20001,8 @@
     <translation>新读取方</translation></message>
   <message><source>Next offset</source>
     <translation>下一偏移量</translation></message>
+  <message><source>No ACL allows it.</source>
+    <translation>没有 ACL 允许此操作。</translation></message>
   <message><source>No change of members, reset or problem was found in this period.</source>
     <translation>此时间段内未发现成员变更、重置或问题。</translation></message>
   <message><source>No copy of deleted messages is kept.</source>
@@ -19108,6 +20023,8 @@
     <translation>没有可见的组在此主题中有偏移量。</translation></message>
   <message><source>None was found.</source>
     <translation>未找到。</translation></message>
+  <message><source>Not compared.</source>
+    <translation>未比较。</translation></message>
   <message><source>Not counting replicas</source>
     <translation>不计副本</translation></message>
   <message><source>Note</source>
@@ -19126,6 +20043,8 @@
     <translation>打开组</translation></message>
   <message><source>Open topic</source>
     <translation>打开主题</translation></message>
+  <message><source>Operation</source>
+    <translation>操作</translation></message>
   <message><source>Out of sync</source>
     <translation>未同步</translation></message>
   <message><source>Outcome</source>
@@ -19138,6 +20057,8 @@
     <translation>再次暂停它。</translation></message>
   <message><source>Plugins</source>
     <translation>插件</translation></message>
+  <message><source>Principal</source>
+    <translation>主体</translation></message>
   <message><source>Problem</source>
     <translation>问题</translation></message>
   <message><source>Property</source>
@@ -19180,6 +20101,8 @@
     <translation>相似配置</translation></message>
   <message><source>Size</source>
     <translation>大小</translation></message>
+  <message><source>So far</source>
+    <translation>至今</translation></message>
   <message><source>Source</source>
     <translation>来源</translation></message>
   <message><source>Standby tasks</source>
@@ -19212,6 +20135,8 @@
     <translation>连接器尚未提交任何偏移量。</translation></message>
   <message><source>The context of kubectl. The default is the current one.</source>
     <translation>kubectl 的上下文。默认为当前上下文。</translation></message>
+  <message><source>The finding's ID, as samsa review shows it.</source>
+    <translation>风险项的 ID，即 samsa review 所显示的。</translation></message>
   <message><source>The group has no active members.</source>
     <translation>该组没有活跃成员。</translation></message>
   <message><source>The members could not be read.</source>
@@ -19288,6 +20213,8 @@
     <translation>从 %1 改为 %2</translation></message>
   <message><source>it was renamed or removed; %1</source>
     <translation>该集群已被重命名或移除；%1</translation></message>
+  <message><source>newest schema</source>
+    <translation>最新 Schema</translation></message>
   <message><source>none</source>
     <translation>无</translation></message>
   <message><source>not a text file</source>
@@ -19318,6 +20245,8 @@
     <translation>主题 %1 不存在，或此登录身份无权查看</translation></message>
   <message><source>this is a production cluster, and it is read-only</source>
     <translation>这是生产环境集群，且为只读</translation></message>
+  <message><source>this kind of login cannot list them together</source>
+    <translation>此登录方式无法一并列出这些组</translation></message>
   <message><source>unknown command or page '%1'</source>
     <translation>未知的命令或页面“%1”</translation></message>
 </context>
@@ -19390,6 +20319,8 @@
 </context>
 <context>
   <name>Topics</name>
+  <message><source>%1 (%2) must not exceed %3 (%4)</source>
+    <translation>%1（%2）不得超过 %3（%4）</translation></message>
   <message><source>%1 (about %2)</source>
     <translation>%1（约 %2）</translation></message>
   <message><source>%1 cannot add partitions to a topic; create a larger topic and copy the messages</source>
@@ -19418,8 +20349,10 @@
     <translation>%1 仍在列表中</translation></message>
   <message><source>%1 kept</source>
     <translation>保留 %1</translation></message>
-  <message><source>%1 local</source>
-    <translation>本地 %1</translation></message>
+  <message><source>%1 limits each partition, not the whole topic.</source>
+    <translation>%1 限制的是每个分区，而不是整个主题。</translation></message>
+  <message><source>%1 limits each partition, so the %2 partitions together keep about %3 for each replica.</source>
+    <translation>%1 限制的是每个分区，因此 %2 个分区合计每个副本约保留 %3。</translation></message>
   <message><source>%1 messages</source>
     <translation>%1 条消息</translation></message>
   <message><source>%1 of %2</source>
@@ -19476,6 +20409,8 @@
     <translation>为 %1 添加分区</translation></message>
   <message><source>Add partitions to a topic</source>
     <translation>为主题添加分区</translation></message>
+  <message><source>Add the last write, the groups that read the topic, and its format.</source>
+    <translation>同时显示最后写入时间、读取该主题的组及其格式。</translation></message>
   <message><source>Added %1 to %2</source>
     <translation>已为 %2 添加 %1</translation></message>
   <message><source>All its messages will be permanently deleted.</source>
@@ -19562,8 +20497,6 @@
     <translation>包含 Kafka 自身的主题，例如 __consumer_offsets。</translation></message>
   <message><source>Include the settings that have Kafka's default value.</source>
     <translation>包含取 Kafka 默认值的配置。</translation></message>
-  <message><source>Internal</source>
-    <translation>内部</translation></message>
   <message><source>It contains no messages.</source>
     <translation>其中没有消息。</translation></message>
   <message><source>It has read everything.</source>
@@ -19584,14 +20517,6 @@
     <translation>Kafka 在此主题中保存自身的状态，例如所有组的偏移量。</translation></message>
   <message><source>Kafka only purges topics whose cleanup.policy includes delete, and Samsa cannot safely change that temporarily on %1</source>
     <translation>Kafka 只能清除 cleanup.policy 包含 delete 的主题中的消息，而 Samsa 无法安全地临时更改 %1 的这项配置</translation></message>
-  <message><source>Kafka refuses this unless remote.log.delete.on.disable is true, which deletes the remote messages. To keep them, set remote.log.copy.disable instead.</source>
-    <translation>除非 remote.log.delete.on.disable 为 true（这会删除远程消息），否则 Kafka 会拒绝。要保留这些消息，请改为设置 remote.log.copy.disable。</translation></message>
-  <message><source>Kafka refuses this: %1 must not exceed %2.</source>
-    <translation>Kafka 会拒绝：%1 不得超过 %2。</translation></message>
-  <message><source>Kafka refuses this: a topic with tiered storage cannot be compacted.</source>
-    <translation>Kafka 会拒绝：使用分层存储的主题不能压实。</translation></message>
-  <message><source>Kafka refuses this: without copying, %1 must equal %2 or be -2.</source>
-    <translation>Kafka 会拒绝：不复制时，%1 必须等于 %2 或为 -2。</translation></message>
   <message><source>Kafka will delete messages by age or size, and compaction will be off.</source>
     <translation>Kafka 将按时间或大小删除消息，压实将被关闭。</translation></message>
   <message><source>Kafka will keep the latest message of each key, however old it is.</source>
@@ -19636,22 +20561,16 @@
     <translation>除所列的组外，可能还有其他组读取它。</translation></message>
   <message><source>More may be deleted, which could not be counted because %1.</source>
     <translation>可能还会删除更多消息，但无法统计，原因：%1。</translation></message>
-  <message><source>Name</source>
-    <translation>名称</translation></message>
   <message><source>New messages may go to a different partition than older ones with the same key, so their order is no longer guaranteed.</source>
     <translation>新消息可能与键相同的旧消息进入不同分区，因此不再保证其顺序。</translation></message>
   <message><source>No message has a timestamp in the last ten minutes.</source>
     <translation>没有时间戳在最近十分钟内的消息。</translation></message>
   <message><source>No message is beyond the new limit now. Messages that exceed it later are permanently deleted.</source>
     <translation>目前没有消息超出新的限制。以后超出限制的消息将被永久删除。</translation></message>
-  <message><source>No message is beyond the new limit now. The first ones reach it in %1, and are permanently deleted after that.</source>
-    <translation>目前没有消息超出新的限制。最早的消息将在 %1 后达到限制，随后被永久删除。</translation></message>
+  <message><source>No message is beyond the new limit now. The first ones reach it in %1, and can be permanently deleted from then on.</source>
+    <translation>目前没有消息超出新的上限。最早的消息将在 %1 后达到上限，此后可能被永久删除。</translation></message>
   <message><source>No topic matches.</source>
     <translation>没有匹配的主题。</translation></message>
-  <message><source>Not counting replicas</source>
-    <translation>不计副本</translation></message>
-  <message><source>Offline</source>
-    <translation>离线</translation></message>
   <message><source>Offsets on the leader's disk</source>
     <translation>Leader 磁盘上的偏移量</translation></message>
   <message><source>Offsets that only remote storage has</source>
@@ -19674,8 +20593,6 @@
     <translation>PARTITION:OFFSET。删除此偏移量之前的消息；PARTITION:end 表示全部删除。其他分区保持不变。</translation></message>
   <message><source>Partition</source>
     <translation>分区</translation></message>
-  <message><source>Partitions</source>
-    <translation>分区</translation></message>
   <message><source>Producers</source>
     <translation>生产者</translation></message>
   <message><source>Producers with acks=all fail while fewer than %1 replicas are in sync.</source>
@@ -19688,8 +20605,6 @@
     <translation>已清除 %1 的消息</translation></message>
   <message><source>Remote offsets</source>
     <translation>远程偏移量</translation></message>
-  <message><source>Replicas</source>
-    <translation>副本</translation></message>
   <message><source>Reset settings of a group to their defaults</source>
     <translation>将组的配置重置为默认值</translation></message>
   <message><source>Reset settings of brokers to their defaults</source>
@@ -19712,8 +20627,6 @@
     <translation>值为机密的配置，按 Java properties 格式每行一项 NAME=VALUE。</translation></message>
   <message><source>Show a topic's partitions, settings and readers</source>
     <translation>显示主题的分区、配置和读取者</translation></message>
-  <message><source>Size</source>
-    <translation>大小</translation></message>
   <message><source>Sizes count one replica, without remote storage. Messages are counted from offsets, which include transaction markers.</source>
     <translation>大小按一个副本统计，不含远程存储。消息数根据偏移量计算，其中包含事务标记。</translation></message>
   <message><source>Sizes count only the brokers' disks. Kafka does not report remote sizes.</source>
@@ -19774,14 +20687,14 @@
     <translation>该主题及最多 %1将被永久删除。</translation></message>
   <message><source>The topic will be permanently deleted.</source>
     <translation>该主题将被永久删除。</translation></message>
-  <message><source>The topic, or several with commas between them.</source>
-    <translation>主题；多个主题用逗号分隔。</translation></message>
+  <message><source>The topic, a pattern such as 'test-*', or several with commas between them.</source>
+    <translation>主题或 'test-*' 这样的模式，多个之间用逗号分隔。</translation></message>
   <message><source>The topic.</source>
     <translation>主题。</translation></message>
-  <message><source>The topics to delete.</source>
-    <translation>要删除的主题。</translation></message>
-  <message><source>The topics to purge.</source>
-    <translation>要清除消息的主题。</translation></message>
+  <message><source>The topics to delete, or patterns such as 'test-*'.</source>
+    <translation>要删除的主题，或 'test-*' 这样的模式。</translation></message>
+  <message><source>The topics to purge, or patterns such as 'test-*'.</source>
+    <translation>要清除消息的主题，或 'test-*' 这样的模式。</translation></message>
   <message><source>There are no messages to delete.</source>
     <translation>没有可删除的消息。</translation></message>
   <message><source>There are no topics.</source>
@@ -19812,8 +20725,6 @@
     <translation>主题</translation></message>
   <message><source>Turning off tiered storage permanently deletes the messages that are only in remote storage. They were not counted.</source>
     <translation>关闭分层存储会永久删除仅存在于远程存储中的消息。未统计其数量。</translation></message>
-  <message><source>Under-replicated</source>
-    <translation>副本不足</translation></message>
   <message><source>Undo restores the previous values, but does not bring back removed messages.</source>
     <translation>撤销会恢复之前的值，但不会找回已移除的消息。</translation></message>
   <message><source>Undo restores the previous values.</source>
@@ -19836,6 +20747,10 @@
     <translation>只有一个副本时，失去一个 Broker 就会丢失消息。</translation></message>
   <message><source>Without options, it deletes all messages. Settings, committed offsets and messages that arrive after the plan was made are kept. A topic that is only compacted gets another policy during the purge, without retention limits.</source>
     <translation>不带选项时将删除所有消息。配置、已提交的偏移量以及生成计划后到达的消息会保留。仅压实的主题在清除期间会改用另一种没有保留限制的策略。</translation></message>
+  <message><source>a broker has not listed its groups yet</source>
+    <translation>有 Broker 尚未列出其组</translation></message>
+  <message><source>a message has a timestamp in the future (%1)</source>
+    <translation>有消息的时间戳在未来（%1）</translation></message>
   <message><source>a name is missing</source>
     <translation>缺少名称</translation></message>
   <message><source>a topic cannot be called %1</source>
@@ -19848,10 +20763,14 @@
     <translation>主题需要名称</translation></message>
   <message><source>a topic with this name already exists</source>
     <translation>已存在同名主题</translation></message>
+  <message><source>a topic with tiered storage cannot be compacted</source>
+    <translation>使用分层存储的主题无法压实</translation></message>
   <message><source>add partitions to %1</source>
     <translation>为 %1 添加分区</translation></message>
   <message><source>all brokers</source>
     <translation>所有 Broker</translation></message>
+  <message><source>all its messages have been deleted</source>
+    <translation>其所有消息均已删除</translation></message>
   <message numerus="yes"><source>at least %n group(s)</source>
     <translation><numerusform>至少 %n 个组</numerusform></translation></message>
   <message><source>broker %1</source>
@@ -19892,6 +20811,8 @@
     <translation>该主题现在始于%1</translation></message>
   <message><source>it was interrupted</source>
     <translation>操作被中断</translation></message>
+  <message><source>its newest messages have no values</source>
+    <translation>其最新的消息没有值</translation></message>
   <message><source>line %1 is not NAME=VALUE</source>
     <translation>第 %1 行不是 NAME=VALUE 形式</translation></message>
   <message><source>no answer</source>
@@ -19906,6 +20827,8 @@
     <translation>未删除任何消息，因为无法为清除而更改 cleanup.policy（%1）</translation></message>
   <message><source>none</source>
     <translation>无</translation></message>
+  <message><source>none of its messages was fetched</source>
+    <translation>未获取到其任何消息</translation></message>
   <message><source>not all messages could be deleted (%1)</source>
     <translation>未能删除所有消息（%1）</translation></message>
   <message><source>nothing yet</source>
@@ -19946,14 +20869,20 @@
     <translation>Broker 的默认值</translation></message>
   <message><source>the cleanup.policy of %1 has changed</source>
     <translation>%1 的 cleanup.policy 已更改</translation></message>
+  <message><source>the cluster did not report the newest timestamp of each partition</source>
+    <translation>集群未报告每个分区的最新时间戳</translation></message>
   <message><source>the entry does not say which topic, broker or group it is for</source>
     <translation>该条目未指明针对哪个主题、Broker 或组</translation></message>
+  <message><source>the group %1 could not be read (%2)</source>
+    <translation>无法读取组 %1（%2）</translation></message>
   <message><source>the messages in %1 can be counted now</source>
     <translation>%1 中的消息现在可以统计了</translation></message>
   <message><source>the messages were deleted, but %1</source>
     <translation>消息已删除，但%1</translation></message>
   <message><source>the partition count is %1 and can only be increased</source>
     <translation>分区数为 %1，只能增加</translation></message>
+  <message><source>the schema registry has not answered</source>
+    <translation>Schema Registry 尚未响应</translation></message>
   <message><source>the setting is given twice</source>
     <translation>该配置指定了两次</translation></message>
   <message><source>the settings could not be restored (%1), so %2 may still have %3. That deletes nothing. Change them back in this order: %4</source>
@@ -19972,10 +20901,14 @@
     <translation>该主题不存在，或此登录身份无权查看其信息</translation></message>
   <message><source>this value is a secret, so it cannot be an argument: write %1=VALUE into a file and pass it with --secrets-file</source>
     <translation>此值是机密，不能作为参数：请将 %1=VALUE 写入文件，并用 --secrets-file 传入</translation></message>
+  <message><source>tiered storage can be turned off only with remote.log.delete.on.disable=true, which deletes the remote messages; to keep them, set remote.log.copy.disable instead</source>
+    <translation>只有设置 remote.log.delete.on.disable=true 才能关闭分层存储，这会删除远程消息；如需保留，请改为设置 remote.log.copy.disable</translation></message>
   <message><source>unknown</source>
     <translation>未知</translation></message>
   <message><source>up to %1</source>
     <translation>最多 %1</translation></message>
+  <message><source>without copying, %1 must equal %2 or be -2</source>
+    <translation>不复制时，%1 必须等于 %2 或为 -2</translation></message>
   <message><source>write PARTITION:OFFSET, for example 0:1500 or 0:end</source>
     <translation>请写成 PARTITION:OFFSET，例如 0:1500 或 0:end</translation></message>
   <message><source>write each setting as NAME=VALUE, for example retention.ms=2h</source>
@@ -20413,8 +21346,6 @@
     <translation>最早的一个将于 %1 取消屏蔽。</translation></message>
   <message><source>They are muted until %1.</source>
     <translation>均已屏蔽至 %1。</translation></message>
-  <message><source>an offset of %1 lies beyond the end of its partition</source>
-    <translation>%1 的一个偏移量超出了其分区的末尾</translation></message>
   <message><source>broker %1 cannot be checked (%2)</source>
     <translation>无法检查 Broker %1（%2）</translation></message>
   <message><source>broker %1 does not report its disk space</source>
@@ -21159,6 +22090,8 @@
     <translation>读取 %1-%2</translation></message>
   <message><source>read %1-%2 at %3</source>
     <translation>读取 %1-%2 的 %3 处</translation></message>
+  <message><source>read messages</source>
+    <translation>读取消息</translation></message>
   <message><source>read timestamps</source>
     <translation>读取时间戳</translation></message>
   <message><source>reassign partitions</source>
@@ -22653,18 +23586,32 @@
     <translation>本地 %1</translation></message>
   <message><source>%1 or %2</source><comment>7 days or 1 GiB, whichever comes first</comment>
     <translation>%1 或 %2</translation></message>
+  <message><source>%1 or later</source><comment>3 days ago or later</comment>
+    <translation>%1或更晚</translation></message>
   <message><source>%1, %2</source><comment>compact, 7 days</comment>
     <translation>%1，%2</translation></message>
+  <message numerus="yes"><source>%Ln group(s)</source>
+    <translation><numerusform>%Ln 个组</numerusform></translation></message>
   <message><source>(all)</source>
     <translation>（全部）</translation></message>
   <message><source>Bytes in</source>
     <translation>流入字节</translation></message>
   <message><source>Estimated from offsets; too high after compaction and with transactions</source>
     <translation>根据偏移量估算；压实后或使用事务时会偏高</translation></message>
+  <message><source>Format</source>
+    <translation>格式</translation></message>
+  <message><source>Groups may be missing because %1.</source>
+    <translation>可能缺少部分组。原因：%1。</translation></message>
   <message><source>How long messages are retained (retention.ms, retention.bytes per partition), or the newest per key (cleanup.policy=compact)</source>
     <translation>消息保留多久（retention.ms、每个分区的 retention.bytes），或保留每个键的最新消息（cleanup.policy=compact）</translation></message>
   <message><source>Incoming messages in the last 15 minutes, each topic on its own scale</source>
     <translation>最近 15 分钟流入的消息，每个主题使用各自的刻度</translation></message>
+  <message><source>Internal</source>
+    <translation>内部</translation></message>
+  <message><source>It may have been written later, because %1.</source>
+    <translation>之后可能还有写入。原因：%1。</translation></message>
+  <message><source>Last write</source>
+    <translation>最后写入</translation></message>
   <message><source>Messages</source>
     <translation>消息</translation></message>
   <message><source>Messages in</source>
@@ -22673,10 +23620,14 @@
     <translation>名称</translation></message>
   <message><source>Not counting replicas or remote storage</source>
     <translation>不计副本和远程存储</translation></message>
+  <message><source>Offline</source>
+    <translation>离线</translation></message>
   <message><source>Partitions</source>
     <translation>分区</translation></message>
   <message><source>Prefix</source>
     <translation>前缀</translation></message>
+  <message><source>Readers</source>
+    <translation>读取者</translation></message>
   <message><source>Recent</source>
     <translation>近期</translation></message>
   <message><source>Replicas</source>
@@ -22687,10 +23638,26 @@
     <translation>大小</translation></message>
   <message><source>State</source>
     <translation>状态</translation></message>
+  <message><source>The format of the newest values</source>
+    <translation>最新值的格式</translation></message>
+  <message><source>The groups that have offsets or members in the topic</source>
+    <translation>在该主题中有偏移量或成员的组</translation></message>
+  <message><source>The newest timestamp of a message</source>
+    <translation>消息的最新时间戳</translation></message>
   <message><source>Topics</source>
     <translation>主题</translation></message>
+  <message><source>Under-replicated</source>
+    <translation>副本不足</translation></message>
   <message><source>compact</source>
     <translation>压实</translation></message>
+  <message><source>empty</source><comment>a topic without messages</comment>
+    <translation>空</translation></message>
+  <message><source>just now</source>
+    <translation>刚刚</translation></message>
+  <message><source>never</source>
+    <translation>从未</translation></message>
+  <message><source>no group</source>
+    <translation>没有组</translation></message>
 </context>
 <context>
   <name>models::workbench::Services</name>
@@ -22747,6 +23714,8 @@
     <translation>访问控制</translation></message>
   <message><source>Add ACL</source>
     <translation>添加 ACL</translation></message>
+  <message><source>Add the ACLs of a CSV file</source>
+    <translation>添加 CSV 文件中的 ACL</translation></message>
   <message><source>Allow or deny single operations</source>
     <translation>允许或拒绝单个操作</translation></message>
   <message><source>By principal</source>
@@ -22769,10 +23738,14 @@
     <translation>请先输入主体和资源</translation></message>
   <message><source>Export</source>
     <translation>导出</translation></message>
+  <message><source>Export ACLs</source>
+    <translation>导出 ACL</translation></message>
   <message><source>Filter the list</source>
     <translation>筛选列表</translation></message>
   <message><source>Give access…</source>
     <translation>授权…</translation></message>
+  <message><source>Import ACLs…</source>
+    <translation>导入 ACL…</translation></message>
   <message><source>Let a user read or write a topic, and create its login if needed</source>
     <translation>允许用户读取或写入主题，并在需要时创建其登录身份</translation></message>
   <message><source>List</source>
@@ -22809,8 +23782,8 @@
     <translation>替换所选 ACL</translation></message>
   <message><source>Samsa does not know this resource type</source>
     <translation>Samsa 不识别此资源类型</translation></message>
-  <message><source>Save the listed rows to a file</source>
-    <translation>将列出的行保存到文件</translation></message>
+  <message><source>Save the listed ACLs as CSV</source>
+    <translation>将列出的 ACL 保存为 CSV</translation></message>
   <message><source>Select a single ACL</source>
     <translation>请只选择一条 ACL</translation></message>
   <message><source>Select an ACL first</source>
@@ -22940,8 +23913,8 @@
     <translation>身份</translation></message>
   <message><source>Check access</source>
     <translation>检查访问权限</translation></message>
-  <message><source>Enter a resource to see who is allowed to use it. Add a principal to see which ACL decides.</source>
-    <translation>输入资源即可查看谁有权使用。再输入主体，可查看是哪条 ACL 起作用。</translation></message>
+  <message><source>Enter a name, or a pattern such as orders.*, to see who is allowed to use it. Add a principal to see which ACL decides.</source>
+    <translation>输入名称或 orders.* 这样的模式，查看谁可以使用。再添加主体，可查看由哪条 ACL 决定。</translation></message>
   <message><source>Host</source>
     <translation>主机</translation></message>
   <message><source>Name of the resource</source>
@@ -23015,8 +23988,8 @@
     <translation>显示计划</translation></message>
   <message><source>This ACL already exists.</source>
     <translation>此 ACL 已存在。</translation></message>
-  <message><source>This matches only names that start with “*”. For all names choose “all names”.</source>
-    <translation>这只匹配以“*”开头的名称。要匹配全部名称，请选择“所有名称”。</translation></message>
+  <message><source>This ACL cannot work: %1.</source>
+    <translation>此 ACL 无法生效：%1。</translation></message>
   <message><source>User:name, or User:* for everyone</source>
     <translation>User:名称，或用 User:* 表示所有人</translation></message>
   <message numerus="yes"><source>and %n more</source>
@@ -24068,6 +25041,8 @@
     <translation>这是最后一个重建的值。</translation></message>
   <message><source>Time axis</source>
     <translation>时间轴</translation></message>
+  <message><source>Where Samsa did not watch, the lines come from message timestamps and commits.</source>
+    <translation>在 Samsa 未观察的时间里，曲线来自消息时间戳和提交。</translation></message>
   <message><source>Zoom in</source>
     <translation>放大</translation></message>
   <message><source>Zoom out</source>
@@ -24089,6 +25064,8 @@
     <translation>落后最多：%1。</translation></message>
   <message><source>Problems: %1.</source>
     <translation>问题：%1。</translation></message>
+  <message><source>Review: %1.</source>
+    <translation>巡检：%1。</translation></message>
   <message><source>Traffic: %1.</source>
     <translation>流量：%1。</translation></message>
   <message><source>Unknown</source>
@@ -24104,6 +25081,8 @@
     <translation>最满的磁盘</translation></message>
   <message><source>Most behind</source>
     <translation>落后最多</translation></message>
+  <message><source>Review</source>
+    <translation>巡检</translation></message>
   <message><source>Show all %1</source>
     <translation>显示全部 %1 个</translation></message>
   <message><source>Show fewer</source>
@@ -26530,6 +27509,8 @@
     <translation>没有可显示的分区</translation></message>
   <message><source>Open a group and select a partition first</source>
     <translation>请先打开组并选择分区</translation></message>
+  <message><source>Open a group first</source>
+    <translation>请先打开一个组</translation></message>
   <message><source>Open the first unread message</source>
     <translation>打开第一条未读消息</translation></message>
   <message><source>Open the messages behind the lag</source>
@@ -26540,6 +27521,10 @@
     <translation>打开主题</translation></message>
   <message><source>Remove member</source>
     <translation>移除成员</translation></message>
+  <message><source>Save report…</source>
+    <translation>保存报告…</translation></message>
+  <message><source>Save the diagnosis, the charts and the events as one HTML file</source>
+    <translation>将诊断、图表和事件保存为一个 HTML 文件</translation></message>
   <message><source>Select a single member</source>
     <translation>请只选择一个成员</translation></message>
   <message><source>Show the message that the group is stuck on, or its hot partition</source>
@@ -26810,6 +27795,8 @@
 </context>
 <context>
   <name>ui::groups::TimelineCard</name>
+  <message><source>%1 (%2)</source>
+    <translation>%1（%2）</translation></message>
   <message><source>Lag</source>
     <translation>积压</translation></message>
   <message><source>Lag unknown</source>
@@ -30222,6 +31209,95 @@
     <translation>未知</translation></message>
 </context>
 <context>
+  <name>ui::review::AcceptDialog</name>
+  <message><source>Accept</source>
+    <translation>接受</translation></message>
+  <message><source>Accept this finding</source>
+    <translation>接受此风险项</translation></message>
+  <message><source>Cancel</source>
+    <translation>取消</translation></message>
+  <message><source>It opens again if it gets worse.</source>
+    <translation>情况恶化时会重新打开。</translation></message>
+  <message><source>Reason</source>
+    <translation>理由</translation></message>
+  <message><source>Why is this acceptable?</source>
+    <translation>为什么可以接受？</translation></message>
+</context>
+<context>
+  <name>ui::review::FindingList</name>
+  <message><source>Findings</source>
+    <translation>风险项</translation></message>
+  <message><source>Show %1 more</source>
+    <translation>再显示 %1 个</translation></message>
+</context>
+<context>
+  <name>ui::review::FindingPanel</name>
+  <message><source>Evidence</source>
+    <translation>证据</translation></message>
+  <message><source>Evidence and fix</source>
+    <translation>证据和修复方法</translation></message>
+  <message><source>Found on %1</source>
+    <translation>发现于 %1</translation></message>
+  <message><source>The effect of the fix</source>
+    <translation>修复的效果</translation></message>
+  <message><source>The fix</source>
+    <translation>修复方法</translation></message>
+</context>
+<context>
+  <name>ui::review::FindingRow</name>
+  <message><source>%1: %2</source>
+    <translation>%1：%2</translation></message>
+</context>
+<context>
+  <name>ui::review::ReviewPage</name>
+  <message><source>%1…</source>
+    <translation>%1…</translation></message>
+  <message><source>Accepted</source>
+    <translation>已接受</translation></message>
+  <message><source>Accepted %1</source>
+    <translation>已接受 %1</translation></message>
+  <message><source>Accept…</source>
+    <translation>接受…</translation></message>
+  <message><source>An accepted finding is not counted until it gets worse</source>
+    <translation>已接受的风险项在恶化之前不计入</translation></message>
+  <message><source>Choose a finding first</source>
+    <translation>请先选择一个风险项</translation></message>
+  <message><source>Findings to show</source>
+    <translation>要显示的风险项</translation></message>
+  <message><source>Fix the chosen finding. You see the plan first.</source>
+    <translation>修复所选风险项。会先显示计划。</translation></message>
+  <message><source>Fix…</source>
+    <translation>修复…</translation></message>
+  <message><source>Open</source><comment>Findings that are not accepted</comment>
+    <translation>待处理</translation></message>
+  <message><source>Read the cluster again, and repeat all checks</source>
+    <translation>重新读取集群，并重复所有检查</translation></message>
+  <message><source>Reopen</source>
+    <translation>重新打开</translation></message>
+  <message><source>Review</source>
+    <translation>巡检</translation></message>
+  <message><source>Review again</source>
+    <translation>重新巡检</translation></message>
+  <message><source>Reviewed at %1</source>
+    <translation>巡检于 %1</translation></message>
+  <message><source>Reviewing %1</source>
+    <translation>正在巡检 %1</translation></message>
+  <message><source>Reviewing again…</source>
+    <translation>正在重新巡检…</translation></message>
+  <message><source>Samsa cannot fix this finding</source>
+    <translation>Samsa 无法修复此风险项</translation></message>
+  <message><source>Save report…</source>
+    <translation>保存报告…</translation></message>
+  <message><source>Save the findings and their evidence as one HTML file</source>
+    <translation>将风险项及其证据保存为一个 HTML 文件</translation></message>
+  <message><source>The cluster has not been reviewed yet</source>
+    <translation>集群尚未巡检</translation></message>
+  <message><source>The cluster is not connected</source>
+    <translation>集群未连接</translation></message>
+  <message><source>What was checked</source>
+    <translation>已检查的内容</translation></message>
+</context>
+<context>
   <name>ui::schemas::CellTable</name>
   <message><source>Copy row</source>
     <translation>复制行</translation></message>
@@ -31658,6 +32734,73 @@
     <translation>“已读取”表示该组已提交更靠后的偏移量</translation></message>
 </context>
 <context>
+  <name>ui::state::ComparePage</name>
+  <message><source>%1 gets the topic's partitions and settings from %2.</source>
+    <translation>%1 将从 %2 获得该主题的分区和配置。</translation></message>
+  <message><source>Add a connection, or start a local cluster.</source>
+    <translation>请添加连接，或启动本地集群。</translation></message>
+  <message><source>Also promote its ACLs</source>
+    <translation>同时推送其 ACL</translation></message>
+  <message><source>Also promote its schemas</source>
+    <translation>同时推送其 Schema</translation></message>
+  <message><source>As many as on %1, if %2 has enough brokers</source>
+    <translation>与 %1 上相同，前提是 %2 有足够的 Broker</translation></message>
+  <message><source>Automatic</source>
+    <translation>自动</translation></message>
+  <message><source>Choose a cluster</source>
+    <translation>选择集群</translation></message>
+  <message><source>Choose the cluster that has what this one should get.</source>
+    <translation>请选择拥有此集群所需内容的集群。</translation></message>
+  <message><source>Compare clusters</source>
+    <translation>比较集群</translation></message>
+  <message><source>Compare the clusters first</source>
+    <translation>请先比较集群</translation></message>
+  <message><source>Compare with</source>
+    <translation>比较对象</translation></message>
+  <message><source>Comparing with %1</source>
+    <translation>正在与 %1 比较</translation></message>
+  <message><source>Filter, such as test-*</source>
+    <translation>筛选，例如 test-*</translation></message>
+  <message><source>No cluster is chosen</source>
+    <translation>未选择集群</translation></message>
+  <message><source>No differences</source>
+    <translation>没有差异</translation></message>
+  <message><source>No differences were found</source>
+    <translation>未发现差异</translation></message>
+  <message><source>Nothing matches the filter.</source>
+    <translation>没有符合筛选条件的内容。</translation></message>
+  <message><source>Pair topics by name, not with their copies</source>
+    <translation>按名称配对主题，而不是与其数据拷贝配对</translation></message>
+  <message><source>Promote %1</source>
+    <translation>推送 %1</translation></message>
+  <message><source>Promote from this cluster to the other one instead</source>
+    <translation>改为从此集群推送到另一个集群</translation></message>
+  <message><source>Promote…</source>
+    <translation>推送…</translation></message>
+  <message><source>Remove the settings that only this cluster sets</source>
+    <translation>移除仅此集群设置的配置</translation></message>
+  <message><source>Replicas</source>
+    <translation>副本</translation></message>
+  <message><source>Select a row</source>
+    <translation>请选择一行</translation></message>
+  <message><source>Show the plan that removes the selected difference</source>
+    <translation>显示消除所选差异的计划</translation></message>
+  <message><source>Summary</source>
+    <translation>摘要</translation></message>
+  <message><source>Swap the clusters</source>
+    <translation>交换集群</translation></message>
+  <message><source>The clusters could not be compared</source>
+    <translation>无法比较集群</translation></message>
+  <message><source>There is no other cluster</source>
+    <translation>没有其他集群</translation></message>
+  <message><source>There is nothing to promote.</source>
+    <translation>没有可推送的内容。</translation></message>
+  <message><source>This difference cannot be promoted</source>
+    <translation>此差异无法推送</translation></message>
+  <message><source>What could be read matches.</source>
+    <translation>能够读取的内容均一致。</translation></message>
+</context>
+<context>
   <name>ui::state::CompareView</name>
   <message><source>%1 cannot be read: %2</source>
     <translation>无法读取 %1：%2</translation></message>
@@ -31707,6 +32850,45 @@
     <translation>文件中未列出的内容将保留。</translation></message>
   <message><source>it is not a regular file, or it is too large</source>
     <translation>不是普通文件，或文件过大</translation></message>
+</context>
+<context>
+  <name>ui::state::ComparisonTable</name>
+  <message><source>%1: %2</source>
+    <translation>%1：%2</translation></message>
+  <message><source>ACL</source>
+    <translation>ACL</translation></message>
+  <message><source>Action</source>
+    <translation>操作</translation></message>
+  <message><source>Defaults</source>
+    <translation>默认值</translation></message>
+  <message><source>Differences</source>
+    <translation>差异</translation></message>
+  <message><source>Kind</source>
+    <translation>类型</translation></message>
+  <message><source>Name</source>
+    <translation>名称</translation></message>
+  <message><source>Promote back…</source>
+    <translation>反向推送…</translation></message>
+  <message><source>Promote…</source>
+    <translation>推送…</translation></message>
+  <message><source>Schema</source>
+    <translation>Schema</translation></message>
+  <message><source>Source</source>
+    <translation>来源</translation></message>
+  <message><source>Target</source>
+    <translation>目标</translation></message>
+  <message><source>The cluster</source>
+    <translation>集群</translation></message>
+  <message><source>Topic</source>
+    <translation>主题</translation></message>
+  <message><source>missing</source>
+    <translation>缺失</translation></message>
+  <message><source>not set</source>
+    <translation>未设置</translation></message>
+  <message><source>present</source>
+    <translation>存在</translation></message>
+  <message><source>unknown</source>
+    <translation>未知</translation></message>
 </context>
 <context>
   <name>ui::state::ExportView</name>
@@ -31828,12 +33010,18 @@
     <translation>ACL %1</translation></message>
   <message><source>Cannot be applied</source>
     <translation>无法应用</translation></message>
+  <message><source>Compare topics, settings, ACLs and schemas, and promote them to %1 one by one.</source>
+    <translation>比较主题、配置、ACL 和 Schema，并逐项推送到 %1。</translation></message>
   <message><source>Connector %1</source>
     <translation>连接器 %1</translation></message>
   <message><source>Does %1 match %2?</source>
     <translation>%1 与 %2 一致吗？</translation></message>
   <message><source>Does %1 match your file?</source>
     <translation>%1 与您的文件一致吗？</translation></message>
+  <message><source>How does %1 differ from %2?</source>
+    <translation>%1 与 %2 有何不同？</translation></message>
+  <message><source>How does %1 differ from another cluster?</source>
+    <translation>%1 与另一个集群有何不同？</translation></message>
   <message><source>Keep the setup of %1 in a file</source>
     <translation>将 %1 的配置保存在文件中</translation></message>
   <message><source>No difference was found between %1 and %2</source>
@@ -31842,6 +33030,8 @@
     <translation>不在文件中</translation></message>
   <message><source>Only a part of %1 can be exported</source>
     <translation>%1 只能部分导出</translation></message>
+  <message><source>Promoting a row gives %1 what %2 has.</source>
+    <translation>推送某一行后，%1 将获得 %2 上的对应内容。</translation></message>
   <message><source>Quota of %1</source>
     <translation>%1 的配额</translation></message>
   <message><source>Save the export in Git. Later, compare a cluster with the file to see what has changed, or apply the file to set up another cluster. An export contains no messages and no passwords.</source>
@@ -32033,6 +33223,8 @@
     <translation>保留时长</translation></message>
   <message><source>Delete old messages</source>
     <translation>删除旧消息</translation></message>
+  <message><source>Kafka refuses this: %1.</source>
+    <translation>Kafka 拒绝此配置：%1。</translation></message>
   <message><source>Keep old values at least</source>
     <translation>旧值至少保留</translation></message>
   <message><source>Keep the latest for each key</source>
