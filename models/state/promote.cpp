@@ -156,7 +156,21 @@ private:
     const QString m_sourceName;
 };
 
-Result<Drift> driftOfTopic(const Promote& change, ClusterState declared, operations::Context& context) {
+/// A topic with a replica on each broker of a small source says nothing about how many it needs on a larger cluster.
+Result<int> replicasOfNewTopic(const Topic& topic, operations::Context& source, const client::ClusterMetadata& target) {
+    constexpr int kUsualReplicas = 3;
+    const bool isLimitedBySource = topic.replicas >= TRY(changes::metadataOf(source)).brokers.size();
+    const int wanted = isLimitedBySource ? std::max(topic.replicas, kUsualReplicas) : topic.replicas;
+    const auto brokers = static_cast<int>(target.brokers.size());
+    if (wanted > brokers && hasBrokerDown(target))
+        return fail(ErrorCode::Refused, {},
+                    Text::tr("a broker is down, so the topic would get too few replicas; wait for the broker, or "
+                             "choose their number (--replicas)"));
+    return std::max(topic.replicas, std::min(wanted, brokers)); // The drift lowers the source's number, and says so.
+}
+
+Result<Drift> driftOfTopic(const Promote& change, ClusterState declared, operations::Context& source,
+                           operations::Context& context) {
     const QString name = declared.topics->firstKey();
     Reading actual = TRY(readCluster(context, {{Kind::Topics}, {name}}, &declared));
     if (actual.state.topics)
@@ -168,10 +182,8 @@ Result<Drift> driftOfTopic(const Promote& change, ClusterState declared, operati
                     Text::tr("it applies only to a new topic, and %1 exists").arg(name));
     if (change.replicas > 0)
         topic.replicas = change.replicas;
-    else if (isNew && topic.replicas > actual.metadata.brokers.size() && hasBrokerDown(actual.metadata))
-        return fail(ErrorCode::Refused, name,
-                    Text::tr("a broker is down, so the topic would get too few replicas; wait for the broker, or "
-                             "choose their number (--replicas)"));
+    else if (isNew)
+        topic.replicas = TRY(replicasOfNewTopic(topic, source, actual.metadata));
     return driftOfKind(context, Kind::Topics, declared, actual,
                        {.prune = change.prune, .fit = true, .hasPlugins = !context.cluster().local});
 }
@@ -187,13 +199,14 @@ Result<Drift> additionsOf(Kind kind, const ClusterState& declared, operations::C
     return drift;
 }
 
-Result<Drift> promotedDrift(const Promote& change, const ClusterState& declared, operations::Context& context) {
+Result<Drift> promotedDrift(const Promote& change, const ClusterState& declared, operations::Context& source,
+                            operations::Context& context) {
     Drift all;
     for (const Kind kind : {Kind::Topics, Kind::Schemas, Kind::Acls}) { // This is the order of the changes.
         if (!declared.has(kind))
             continue;
-        const Drift drift =
-            TRY(kind == Kind::Topics ? driftOfTopic(change, declared, context) : additionsOf(kind, declared, context));
+        const Drift drift = TRY(kind == Kind::Topics ? driftOfTopic(change, declared, source, context)
+                                                     : additionsOf(kind, declared, context));
         all.differences += drift.differences;
         all.changes += drift.changes;
         all.notes += drift.notes;
@@ -279,7 +292,7 @@ Result<operations::Plan> Promote::plan(operations::Context& context) const {
                     Text::tr("it has no counterpart in the mirror between %1 and %2; to promote it under its own name, "
                              "compare the same names (--same-names)")
                         .arg(from, to));
-    const Drift drift = TRY(promotedDrift(*this, declared, context));
+    const Drift drift = TRY(promotedDrift(*this, declared, pair.source, context));
     if (const QStringList obstacles = obstaclesOf(drift); !obstacles.isEmpty())
         return fail(ErrorCode::Refused, {}, obstacles.join(u'\n'));
     const QStringList kept = keptSettings(drift, from);
@@ -325,28 +338,29 @@ void declarePromote(operations::Registry& registry) {
          .title = Text::tr("Give this cluster a topic, a subject or ACLs of another one"),
          .description = Text::tr("It copies no messages, and changes only what you name. `samsa mirror compare` lists "
                                  "how any two clusters differ."),
-         .parameters =
-             {{.name = u"name"_s,
-               .help = Text::tr("The topic, subject or principal on the source."),
-               .positional = true,
-               .required = true},
-              {.name = u"source"_s,
-               .help = Text::tr("The saved connection or local cluster that has it."),
-               .required = true,
-               .completion = Parameter::Names::Connections},
-              {.name = u"kind"_s,
-               .help = Text::tr("What to promote."),
-               .choices = {idOf(Kind::Topics), idOf(Kind::Schemas), idOf(Kind::Acls)},
-               .defaultValue = idOf(Kind::Topics)},
-              flag(u"with-schemas"_s, Text::tr("Also promote the subjects that are named after the topic.")),
-              flag(u"with-acls"_s, Text::tr("Also promote the ACLs that name exactly this topic.")),
-              flag(u"prune"_s, Text::tr("Remove the topic's settings that the source does not set.")),
-              {.name = u"replicas"_s,
-               .type = Parameter::Type::Integer,
-               .help = Text::tr("The replication factor of a new topic. Without it, the topic has the source's, as far "
-                                "as there are brokers.")},
-              {.name = u"resource"_s, .help = Text::tr("Promote only the principal's ACLs for this name.")},
-              flag(u"same-names"_s, Text::tr("Keep the topic's name, even if MirrorMaker gives copies a prefix."))},
+         .parameters = {{.name = u"name"_s,
+                         .help = Text::tr("The topic, subject or principal on the source."),
+                         .positional = true,
+                         .required = true},
+                        {.name = u"source"_s,
+                         .help = Text::tr("The saved connection or local cluster that has it."),
+                         .required = true,
+                         .completion = Parameter::Names::Connections},
+                        {.name = u"kind"_s,
+                         .help = Text::tr("What to promote."),
+                         .choices = {idOf(Kind::Topics), idOf(Kind::Schemas), idOf(Kind::Acls)},
+                         .defaultValue = idOf(Kind::Topics)},
+                        flag(u"with-schemas"_s, Text::tr("Also promote the subjects that are named after the topic.")),
+                        flag(u"with-acls"_s, Text::tr("Also promote the ACLs that name exactly this topic.")),
+                        flag(u"prune"_s, Text::tr("Remove the topic's settings that the source does not set.")),
+                        {.name = u"replicas"_s,
+                         .type = Parameter::Type::Integer,
+                         .help = Text::tr(
+                             "The replication factor of a new topic. Without it, the topic has the source's, or three "
+                             "if the source has too few brokers for that.")},
+                        {.name = u"resource"_s, .help = Text::tr("Promote only the principal's ACLs for this name.")},
+                        flag(u"same-names"_s,
+                             Text::tr("Keep the topic's name, even if MirrorMaker gives copies a prefix."))},
          .examples = {{u"refunds"_s, u"--source"_s, u"east"_s},
                       {u"orders"_s, u"--source"_s, u"staging"_s, u"--with-schemas"_s, u"--with-acls"_s},
                       {u"User:billing"_s, u"--kind"_s, u"acls"_s, u"--source"_s, u"staging"_s}},

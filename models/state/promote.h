@@ -18,7 +18,7 @@ struct Promote {
     bool withSchemas = false; ///< The subjects that are named after it.
     bool withAcls = false;    ///< The ACLs that name exactly this topic.
     bool prune = false;       ///< Removes the settings that only this cluster's topic has.
-    int replicas = -1;        ///< For a new topic. By default, it has the source's, as far as there are brokers.
+    int replicas = -1; ///< For a new topic. By default, it follows from the source's and from both clusters' sizes.
 
     SAMSA_CHANGE(Promote);
 };

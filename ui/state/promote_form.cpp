@@ -47,8 +47,6 @@ void startPromotion(const ComparedItem& item, const models::state::ClusterCompar
         flow, parent);
     auto* replicas = new widgets::NumberBox(form);
     replicas->setSpecialValueText(ComparePage::tr("Automatic"));
-    replicas->setToolTip(
-        ComparePage::tr("As many as on %1, if %2 has enough brokers").arg(comparison.sourceName, target));
     form->addField(ComparePage::tr("Replicas"), replicas);
     form->setFieldVisible(replicas, isNew);
     const auto* schemas = addPromoteChoice(form, ComparePage::tr("Also promote its schemas"), hasSchemas);

@@ -282,6 +282,12 @@ private slots:
         QVERIFY(promote(u"nowhere"_s).err.contains("dev has no such topic"));
     }
 
+    void aTopicOfASmallSourceGetsMoreReplicas() {
+        VERIFY_EXIT(samsa(u"topic create grown -c prod --yes"_s), 0);
+        VERIFY_EXIT(samsa(u"state promote grown --source prod -c dev --yes"_s), 0);
+        QTRY_COMPARE_WITH_TIMEOUT(drift("prefixes: [grown]\ntopics: {grown: {replicas: 2}}\n"), QString(), kPatienceMs);
+    }
+
     void differentSchemasOfOneVersionLookDifferent() {
         for (const auto& [cluster, type] : {std::pair(u"dev"_s, u"int"_s), std::pair(u"prod"_s, u"string"_s)})
             VERIFY_EXIT(samsa(u"schema add twin --text \"%1\" --yes -c %2"_s.arg(type, cluster)), 0);
