@@ -3,6 +3,7 @@
 #include "app/commands/table_text.h"
 #include "app/common/text.h"
 #include "models/review/finding_commands.h"
+#include "models/review/review_report.h"
 #include "models/serdes/decode.h"
 
 namespace app::commands {
@@ -26,15 +27,11 @@ QString reviewText(const models::review::Review& review, const models::operation
         rows.append(QStringList());
     }
     QStringList notes;
-    if (!rows.isEmpty())
+    if (rows.isEmpty())
+        notes.append(verdictOf(review).headline);
+    else
         notes.append(
             Text::tr("'samsa finding describe ID' shows the evidence, and 'samsa finding accept ID' accepts a risk."));
-    else if (review.checked.isEmpty())
-        notes.append(Text::tr("Nothing could be checked."));
-    else if (!review.gaps.isEmpty())
-        notes.append(Text::tr("No open risks were found in what could be checked."));
-    else
-        notes.append(accepted.isEmpty() ? Text::tr("No risks were found.") : Text::tr("No open risks were found."));
     if (!accepted.isEmpty())
         notes.append(Text::tr("Accepted: %1.").arg(accepted.join(u", ")));
     if (!review.gaps.isEmpty())

@@ -75,6 +75,8 @@ struct Facts {
     Result<QHash<QString, Settings>> topicSettings = notRead();
     /// It has an entry for each partition in `metadata`.
     QHash<client::TopicPartition, PartitionLog> logs = {};
+    /// Why a lookup by timestamp failed. Old messages may then look absent.
+    std::optional<Error> lookupError = {};
     QHash<QString, topics::TopicUse> uses = {}; ///< By topic, without formats.
     StorageFacts storage = {};
 

@@ -115,15 +115,13 @@ void readAccessFacts(operations::Context& context, wire::AdminClient& admin, Fac
     facts.users = explained(access::readUsers(context), Text::tr("the users"));
 }
 
-QList<client::OffsetResult> readFirstMessages(wire::AdminClient& admin, const client::ClusterMetadata& metadata) {
+QList<client::OffsetQuery> queriesForFirstMessages(const client::ClusterMetadata& metadata) {
     QList<client::OffsetQuery> queries;
     for (const auto& topic : metadata.topics)
         for (const auto& partition : topic.partitions)
             if (partition.leader >= 0)
                 queries.append({{topic.name, partition.partition}, client::OffsetAt::Timestamp, 0});
-    if (queries.isEmpty())
-        return {};
-    return admin.offsetsQuickly(queries).value_or(QList<client::OffsetResult>());
+    return queries;
 }
 
 /// The commits are read before the ends of the partitions, so that no group seems to be ahead of its topic.
@@ -131,6 +129,8 @@ void readGroupsAndUses(operations::Context& context, OpenClients& clients, Facts
     const auto groups = readAllGroups(context.cluster().config, clients);
     const auto readers = topics::readersIn(groups);
     facts.groups = groupFactsIn(groups);
+    if (!facts.groups && !wire::WireClient::supportsConfig(context.cluster().config))
+        facts.groups.error().code = ErrorCode::Unsupported;
     facts.groupVisibility = readers.certainty;
     topics::TopicList all;
     for (const auto& topic : std::as_const(facts.metadata.topics))
@@ -154,7 +154,7 @@ void readIndependentParts(const operations::Context& context, wire::AdminClient&
     start([&] { facts.brokerSettings = readSettingsOfBrokers(maintenance, metadata.brokers); });
     start([&] { facts.directories = readLogDirectories(maintenance, metadata.brokers); });
     start([&] { facts.topicSettings = readSettingsOfTopics(maintenance, metadata.topics); });
-    for (const auto& first : readFirstMessages(admin, metadata))
+    for (const auto& first : lookUpTimes(admin, queriesForFirstMessages(metadata), facts))
         if (!first.error && first.offset >= 0)
             facts.logs[first.partition].oldestMs = first.timestampMs;
     for (auto& task : tasks)
@@ -180,6 +180,21 @@ void completeLogs(Facts& facts) {
 }
 
 } // namespace
+
+QList<client::OffsetResult> lookUpTimes(wire::AdminClient& admin, const QList<client::OffsetQuery>& queries,
+                                        Facts& facts) {
+    if (queries.isEmpty())
+        return {};
+    const auto answers = admin.offsetsQuickly(queries);
+    if (!answers) {
+        facts.lookupError = answers.error();
+        return {};
+    }
+    for (const auto& answer : *answers)
+        if (answer.error && answer.error->code != ErrorCode::NotFound)
+            facts.lookupError = answer.error;
+    return *answers;
+}
 
 std::unexpected<Error> unreadable(Error error, const QString& part) {
     if (error.code == ErrorCode::NotAuthorized)

@@ -51,16 +51,14 @@ QList<client::OffsetQuery> queriesForOldParts(const Facts& facts) {
     return queries;
 }
 
-OldParts readOldParts(wire::AdminClient& admin, const Facts& facts) {
+OldParts readOldParts(wire::AdminClient& admin, Facts& facts) {
     const auto queries = queriesForOldParts(facts);
-    if (queries.isEmpty())
-        return {};
     // offsetsQuickly() answers a partition's queries in their order.
     QHash<client::TopicPartition, QList<qint64>> times;
     for (const auto& query : queries)
         times[query.partition].append(query.timestampMs);
     OldParts parts;
-    for (const auto& answer : admin.offsetsQuickly(queries).value_or(QList<client::OffsetResult>())) {
+    for (const auto& answer : lookUpTimes(admin, queries, facts)) {
         auto& left = times[answer.partition];
         if (left.isEmpty())
             continue;

@@ -7,6 +7,16 @@ namespace models::review {
 
 namespace {
 
+bool isOutageError(const Error& error) {
+    return error.code == ErrorCode::Unreachable || error.code == ErrorCode::TimedOut || error.code == ErrorCode::Busy;
+}
+
+bool hasOfflinePartition(const Facts& facts) {
+    return std::ranges::any_of(facts.metadata.topics, [](const client::TopicState& topic) {
+        return std::ranges::any_of(topic.partitions, [](const auto& partition) { return partition.leader < 0; });
+    });
+}
+
 /// The gaps that all checks share.
 QList<Gap> hiddenParts(const Facts& facts) {
     QList<Gap> gaps;
@@ -14,8 +24,12 @@ QList<Gap> hiddenParts(const Facts& facts) {
         gaps.append({{}, Text::tr("some topics"), facts.topicVisibility.reason});
     if (facts.topicSettings && facts.topicSettings->size() < facts.metadata.topics.size())
         gaps.append({{}, Text::tr("some topics' settings"), Text::tr("the cluster did not report them")});
-    if (std::ranges::any_of(facts.logs, [](const PartitionLog& log) { return log.end < 0; }))
-        gaps.append({{}, Text::tr("some partitions' messages"), Text::tr("their offsets could not be read")});
+    if (facts.lookupError || std::ranges::any_of(facts.logs, [](const PartitionLog& log) { return log.end < 0; }))
+        gaps.append(
+            {.kind = {},
+             .title = Text::tr("some partitions' messages"),
+             .reason = Text::tr("their offsets could not be read"),
+             .isOutage = hasOfflinePartition(facts) || (facts.lookupError && isOutageError(*facts.lookupError))});
     if (facts.groups && !facts.groupVisibility.isExact())
         gaps.append({{}, Text::tr("some groups"), facts.groupVisibility.reason});
     return gaps;
@@ -24,7 +38,7 @@ QList<Gap> hiddenParts(const Facts& facts) {
 void runCheck(const Check& check, const Facts& facts, Review& result) {
     auto checked = check.run(facts);
     if (!checked) {
-        result.gaps.append({check.kind, check.title, checked.error().why});
+        result.gaps.append({check.kind, check.title, checked.error().why, false, isOutageError(checked.error())});
         return;
     }
     result.checked.append(check.title);
@@ -56,6 +70,10 @@ int Review::openCount(Severity severity) const {
         return finding.severity == severity && !finding.isAccepted();
     };
     return static_cast<int>(std::ranges::count_if(findings, counts));
+}
+
+bool Review::hadOutage() const {
+    return std::ranges::any_of(gaps, &Gap::isOutage);
 }
 
 const Finding* Review::find(const QString& id) const {

@@ -11,6 +11,7 @@ struct Gap {
     QString title;          ///< "single replicas", "some topics"
     QString reason;         ///< A clause that can follow "because".
     bool isPartial = false; ///< The check ran, but left something out.
+    bool isOutage = false;  ///< A broker did not answer. Other gaps last, because the login or the cluster is limited.
 };
 
 struct Review {
@@ -22,6 +23,8 @@ struct Review {
 
     /// How many findings of this severity are not accepted.
     [[nodiscard]] int openCount(Severity severity) const;
+    /// Whether a severe finding may be missing because a broker did not answer.
+    [[nodiscard]] bool hadOutage() const;
     /// Returns null if no finding has this ID.
     [[nodiscard]] const Finding* find(const QString& id) const;
     /// Like find(), but a kind also names its only finding. The error says which IDs there are.

@@ -1,5 +1,7 @@
 #include "models/review/review_log.h"
 
+#include "models/changes/batch_change.h"
+#include "models/changes/cluster_reads.h"
 #include "models/review/text.h"
 #include "models/store/database.h"
 
@@ -54,6 +56,32 @@ Result<QList<Finding>> readStoredFindings(store::Connection& connection, const Q
     return all;
 }
 
+/// The topic or group that a step changes. Its command names it after the noun and the verb.
+QString objectOfStep(const operations::Change& step) {
+    return step->commands().value(0).value(2);
+}
+
+/// A finding opens again when it touches something new. Its fix must then spare what the user chose to keep as it is.
+void spareAccepted(Finding& finding, const Acceptance& acceptance) {
+    if (!finding.fix.change)
+        return;
+    const QSet<QString> accepted(acceptance.subjects.cbegin(), acceptance.subjects.cend());
+    QList<operations::Change> steps;
+    QStringList spared;
+    for (const auto& step : changes::partsOf(finding.fix.change)) {
+        if (const QString name = objectOfStep(step); name != finding.key && accepted.contains(name))
+            spared.append(name);
+        else
+            steps.append(step);
+    }
+    if (spared.isEmpty() || steps.isEmpty())
+        return;
+    spared.removeDuplicates();
+    finding.fix.change = changes::makeBatch(steps);
+    finding.fix.sentence =
+        Text::tr("%1 This leaves out what you accepted: %2.").arg(finding.fix.sentence, changes::someOf(spared));
+}
+
 Result<Review> withStoredAcceptances(store::Connection& connection, const QString& cluster, Review review) {
     const auto all = TRY(readAcceptances(connection, cluster));
     for (auto& finding : review.findings) {
@@ -61,6 +89,8 @@ Result<Review> withStoredAcceptances(store::Connection& connection, const QStrin
         const bool holds = found != all.cend() && found->covers(finding.severity, finding.subjects);
         finding.acceptedFor = holds ? found->reason : QString();
         finding.acceptedMs = holds ? found->timeMs : 0;
+        if (found != all.cend() && !holds)
+            spareAccepted(finding, *found);
     }
     return review;
 }

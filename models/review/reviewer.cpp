@@ -7,6 +7,20 @@
 
 namespace models::review {
 
+namespace {
+
+/// The brokers that are down, or have replicas out of sync. They decide whether another one may be stopped.
+QList<int> weakBrokersOf(const session::ClusterSession& session) {
+    QList<int> ids;
+    if (session.brokers())
+        for (const auto& broker : session.brokers()->brokers)
+            if (isFailing(broker.state) || broker.notInSync > 0)
+                ids.append(broker.id);
+    return ids;
+}
+
+} // namespace
+
 Reviewer::Reviewer(session::ClusterSession* session, changes::ChangeService* changes,
                    std::shared_ptr<store::Database> database)
     : QObject(session)
@@ -57,7 +71,8 @@ void Reviewer::followChange(const operations::Plan& plan) {
 }
 
 void Reviewer::poll() {
-    if (m_read.isRequested() || m_isOutdated || m_seenChanges != m_session->changes() || m_expiry.hasExpired())
+    const bool hasChanged = m_seenChanges != m_session->changes() || m_seenWeakBrokers != weakBrokersOf(*m_session);
+    if (m_read.isRequested() || m_isOutdated || hasChanged || m_expiry.hasExpired())
         start();
 }
 
@@ -81,6 +96,7 @@ void Reviewer::start() {
         return;
     m_isOutdated = false;
     m_seenChanges = m_session->changes();
+    m_seenWeakBrokers = weakBrokersOf(*m_session);
     task::run(
         this, [read = m_reader, context = m_changes->queryContext()]() mutable { return read(context); },
         m_read.begin([this](const Result<Review>& result) { take(result); }), task::Lane::Blocking);
@@ -93,14 +109,14 @@ void Reviewer::take(const Result<Review>& result) {
     m_read.pause(result ? std::clamp(m_read.elapsedMs() * kPauseFactor, kPauseMinMs, kPauseMaxMs) : kRetryMs);
     m_expiry.setRemainingTime(std::chrono::hours(1));
     m_error = result ? std::nullopt : std::optional(result.error());
-    m_isOutdated = m_isOutdated || !result;
+    m_isOutdated = m_isOutdated || !result || result->hadOutage();
     if (result)
         show(*result);
     if (std::exchange(m_mayMissAcceptance, false))
         reloadAcceptances();
-    emit changed();
     if (m_read.isRequested())
         start();
+    emit changed();
 }
 
 void Reviewer::show(const Review& review) {

@@ -34,7 +34,8 @@ public:
     [[nodiscard]] const std::optional<Error>& error() const { return m_error; }
     [[nodiscard]] bool isRunning() const { return m_read.isRunning(); }
 
-    /// Reviews if the cluster has changed, or if the last review is an hour old. Call it while the result is shown.
+    /// Reviews if the cluster has changed, a broker has failed or recovered, or the last review is an hour old. Call it
+    /// while the result is shown.
     void poll();
     /// Reviews unless it has just done so. The longer a review takes, the longer it counts as fresh.
     void refreshIfOld();
@@ -70,7 +71,9 @@ private:
     QDeadlineTimer m_expiry;
     bool m_isOutdated = true;
     bool m_mayMissAcceptance = false; ///< One was changed while the review was running.
-    std::shared_ptr<const QList<timeline::ClusterChange>> m_seenChanges; ///< As they were when the last review began.
+    // These two are as they were when the last review began.
+    std::shared_ptr<const QList<timeline::ClusterChange>> m_seenChanges;
+    QList<int> m_seenWeakBrokers;
 };
 
 } // namespace models::review

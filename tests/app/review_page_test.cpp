@@ -99,6 +99,44 @@ private slots:
         });
     }
 
+    void aTopicThatIsInUseAgainIsNotDeleted() {
+        Rig::attempt([](Rig& rig) {
+            const QString key = openMadeUpReview(rig);
+            UNTIL(!reviewerOf(rig, key)->isRunning());
+            const auto isInUse = std::make_shared<std::atomic<bool>>(false);
+            reviewerOf(rig, key)->setRead(
+                [isInUse](models::operations::Context&) -> models::Result<models::review::Review> {
+                    return *isInUse ? models::review::Review{.takenMs = 2} : tests::madeUpReview(u"idle"_s, 1);
+                });
+            UNTIL(!reviewerOf(rig, key)->isRunning());
+            *isInUse = true;
+            rig.trigger(u"review.fix"_s);
+            UNTIL(rig.text().contains(u"no longer suggests this fix"));
+            REQUIRE(rig.desk().dialog() == nullptr);
+        });
+    }
+
+    void theReviewFollowsABrokersFailureAndReturn() {
+        Rig::attempt([](Rig& rig) {
+            samsa(u"cluster up dev --port %1"_s.arg(tests::ClusterHome::freePorts()));
+            const QString key = models::workbench::Services::localKey(u"dev"_s);
+            samsa(u"topic create orders --set min.insync.replicas=2 -c dev --yes"_s);
+            rig.openWindow();
+            rig.connectTo(key);
+            rig.main().go({key, u"review"_s, {}, {}});
+            const auto warnsOfStop = [&] {
+                const auto& review = reviewerOf(rig, key)->last();
+                return review &&
+                       std::ranges::count(review->findings, u"stop-broker"_s, &models::review::Finding::kind) > 0;
+            };
+            UNTIL(reviewerOf(rig, key)->last());
+            samsa(u"cluster kill dev 3"_s);
+            UNTIL(warnsOfStop());
+            samsa(u"cluster restart dev 3"_s);
+            UNTIL(!warnsOfStop());
+        });
+    }
+
     void aFindingIsAcceptedAndReopenedByKeyboard() {
         Rig::attempt([](Rig& rig) {
             const QString key = openMadeUpReview(rig);

@@ -129,16 +129,12 @@ void ReviewPage::makeActions() {
                           .explanation = tr("Save the findings and their evidence as one HTML file"),
                           .run = [this] { saveReport(); }},
                          this);
-    const auto fix = [this] {
-        if (const Finding* finding = shownFinding(); finding != nullptr && finding->fix.change)
-            m_flow->start(finding->fix.change);
-    };
     m_fix = actions.add({.id = u"review.fix"_s,
                          .text = tr("Fix…"),
                          .context = u"review"_s,
                          .safety = shell::Safety::Changes,
                          .explanation = tr("Fix the chosen finding. You see the plan first."),
-                         .run = fix},
+                         .run = [this] { reviewBeforeFix(); }},
                         this);
     m_accept = actions.add({.id = u"review.accept"_s,
                             .text = tr("Accept…"),
@@ -181,6 +177,8 @@ void ReviewPage::showState() {
                                    tr("Reviewing %1").arg(m_session->name()), m_again);
         m_stack->showState();
     }
+    if (!m_idToFix.isEmpty() && !m_reviewer->isRunning())
+        startFix(std::exchange(m_idToFix, {}));
     refreshActions();
     emit headerChanged();
 }
@@ -233,6 +231,7 @@ const Finding* ReviewPage::shownFinding() const {
 
 void ReviewPage::choose(const QString& id) {
     const bool closes = m_isNarrow && id == m_chosenId;
+    m_idToFix.clear();
     m_chosenId = closes ? QString() : id;
     showChosen();
     emit locationChanged();
@@ -278,12 +277,36 @@ void ReviewPage::refreshActions() {
     m_again->setRefusal(m_session->state() == SessionState::Connected ? QString() : tr("The cluster is not connected"));
     m_save->setRefusal(m_reviewer->last() ? QString() : tr("The cluster has not been reviewed yet"));
     m_fix->setText(hasFix && !finding->fix.action.isEmpty() ? tr("%1…").arg(finding->fix.action) : tr("Fix…"));
+    if (!m_idToFix.isEmpty())
+        m_fix->setText(tr("Reviewing again…"));
     if (hasFix)
         m_fix->setRefusal(refusal ? shell::whatFailed(*refusal) : QString());
     else
         m_fix->setRefusal(finding == nullptr ? noFinding : tr("Samsa cannot fix this finding"));
     m_accept->setText(finding != nullptr && finding->isAccepted() ? tr("Reopen") : tr("Accept…"));
     m_accept->setRefusal(noFinding);
+}
+
+/// The shown review may be an hour old, and a topic that was idle then may be in use now.
+void ReviewPage::reviewBeforeFix() {
+    const Finding* finding = shownFinding();
+    if (finding == nullptr || !m_idToFix.isEmpty())
+        return;
+    m_chosenId = m_idToFix = finding->id();
+    m_reviewer->refresh();
+    refreshActions();
+}
+
+void ReviewPage::startFix(const QString& id) {
+    if (!isVisible())
+        return;
+    if (!certainty().isExact())
+        return context().notify(
+            {tr("The cluster could not be reviewed again, so there is no plan."), theme::Tone::Bad});
+    const Finding* finding = m_reviewer->last()->find(id);
+    if (finding == nullptr || !finding->fix.change)
+        return context().notify({tr("The new review no longer suggests this fix."), theme::Tone::Info});
+    m_flow->start(finding->fix.change);
 }
 
 void ReviewPage::acceptOrReopen() {

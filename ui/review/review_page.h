@@ -59,6 +59,8 @@ private:
     void showChosen();
     void choose(const QString& id);
     void refreshActions();
+    void reviewBeforeFix();
+    void startFix(const QString& id);
     void acceptOrReopen();
     void saveReport();
     /// Beside the list, the panel shows the first finding until one is chosen. It is null if there is no panel.
@@ -83,6 +85,7 @@ private:
     shell::Action* m_fix = nullptr;
     shell::Action* m_accept = nullptr;
     QString m_chosenId;
+    QString m_idToFix; ///< Its plan opens when the running review has ended.
     bool m_showsAccepted = false;
     bool m_isNarrow = false;
 };

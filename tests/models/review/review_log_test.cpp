@@ -1,5 +1,8 @@
+#include "models/changes/batch_change.h"
 #include "models/review/review_log.h"
 #include "models/store/database.h"
+#include "models/topics/alter_config.h"
+#include "models/topics/delete_topic.h"
 #include "tests/support/test_registry.h"
 
 #include <QTemporaryDir>
@@ -44,6 +47,17 @@ private slots:
         QCOMPARE(recorded(reviewAt(2, {u"orders"_s}, Severity::Minor)).acceptedFor, u"They are caches."_s);
         QVERIFY(!recorded(reviewAt(3, {u"orders"_s}, Severity::Severe)).isAccepted());
         QVERIFY(!recorded(reviewAt(4, {u"orders"_s, u"refunds"_s})).isAccepted());
+    }
+    void theFixOfAGrownFindingSparesWhatWasAccepted() {
+        acceptOrdersAndPayments();
+        auto grown = reviewAt(2, {u"orders"_s, u"payments"_s, u"refunds"_s});
+        const topics::AlterConfig limit{{client::ResourceKind::Topic, u"payments"_s},
+                                        {{client::ConfigChange::Op::Set, u"retention.bytes"_s, u"1000"_s}}};
+        grown.findings[0].fix.change =
+            changes::makeBatch({topics::DeleteTopic{u"orders"_s}, limit, topics::DeleteTopic{u"refunds"_s}});
+        const Fix fix = recorded(grown).fix;
+        QCOMPARE(fix.change->commands(), topics::DeleteTopic{u"refunds"_s}.commands());
+        QVERIFY(fix.sentence.contains(u"orders") && fix.sentence.contains(u"payments"));
     }
     void anAcceptanceNeedsAReasonAndCanBeTakenBack() {
         acceptOrdersAndPayments();

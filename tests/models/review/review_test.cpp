@@ -34,6 +34,16 @@ private slots:
         const auto result = review::review(cluster.facts, {{u"wide"_s, Area::Access, u"wide rights"_s, needAcls}});
         QVERIFY(result.checked.isEmpty());
         QCOMPARE(notCheckedLine(result), u"Not checked: wide rights, because this login may not read the ACLs."_s);
+        QVERIFY(!result.hadOutage());
+        cluster.facts.acls = fail(ErrorCode::TimedOut, {}, u"no answer"_s);
+        QVERIFY(review::review(cluster.facts, {{u"wide"_s, Area::Access, u"wide rights"_s, needAcls}}).hadOutage());
+    }
+    void aFailedLookupOfTimestampsIsAGap() {
+        FactsBuilder cluster;
+        cluster.topic(u"orders"_s).facts.lookupError = Error{ErrorCode::TimedOut, {}, u"no answer"_s};
+        const auto result = review::review(cluster.facts, {});
+        QCOMPARE(result.gaps.size(), 1);
+        QVERIFY(result.hadOutage());
     }
     void manyChecksWithOneReasonAreCounted() {
         Review result;
