@@ -1,5 +1,6 @@
 #include "embedded-broker/net/tls_context.h"
 
+#include "embedded-broker/base/certificate_name.h"
 #include "embedded-broker/base/host_paths.h"
 #include "embedded-broker/platform/authorities.h"
 #include "embedded-broker/platform/socket.h"
@@ -212,13 +213,7 @@ std::string TlsStream::peerSubject() const {
     const X509* certificate = SSL_get0_peer_certificate(m_handle);
     if (certificate == nullptr || SSL_get_verify_result(m_handle) != X509_V_OK)
         return {};
-    const Memory memory(BIO_new(BIO_s_mem()));
-    // As Java prints a distinguished name: most specific first, commas without spaces.
-    if (!memory || X509_NAME_print_ex(memory.get(), X509_get_subject_name(certificate), 0, XN_FLAG_RFC2253 & ~ASN1_STRFLGS_ESC_MSB) < 0)
-        return {};
-    char* text = nullptr;
-    const long size = BIO_get_mem_data(memory.get(), &text);
-    return {text, static_cast<std::size_t>(size)};
+    return subjectAsKafkaWritesIt(certificate);
 }
 
 // --- TlsContext ------------------------------------------------------------------------------------------------------------

@@ -1,5 +1,6 @@
 #include "models/changes/principal.h"
 
+#include "embedded-broker/base/certificate_name.h"
 #include "models/client/key_store.h"
 #include "models/client/token_settings.h"
 
@@ -28,24 +29,17 @@ QByteArray clientCertificate(const client::ClientConfig& config) {
     return client::certificatesOf(store, config.secrets.value(u"ssl.keystore.password"_s)).value_or(QString()).toUtf8();
 }
 
-/// Returns the subject of the first certificate as Kafka writes it (RFC 2253).
+/// Returns the subject of the first certificate as Kafka writes it.
 QString certificateSubject(const QByteArray& pem) {
     using Bio = std::unique_ptr<BIO, decltype(&::BIO_free)>;
     const Bio input(::BIO_new_mem_buf(pem.constData(), static_cast<int>(pem.size())), ::BIO_free);
-    const Bio output(::BIO_new(::BIO_s_mem()), ::BIO_free);
-    if (!input || !output)
+    if (!input)
         return {};
     const auto noPassword = [](char*, int, int, void*) { return -1; };
     const std::unique_ptr<X509, decltype(&::X509_free)> certificate(
         ::PEM_read_bio_X509_AUX(input.get(), nullptr, noPassword, nullptr), ::X509_free);
     ::ERR_clear_error();
-    if (!certificate)
-        return {};
-    ::X509_NAME_print_ex(output.get(), ::X509_get_subject_name(certificate.get()), 0,
-                         XN_FLAG_RFC2253 & ~ASN1_STRFLGS_ESC_MSB);
-    char* text = nullptr;
-    const long size = ::BIO_ctrl(output.get(), BIO_CTRL_INFO, 0, static_cast<void*>(&text));
-    return QString::fromUtf8(text, size);
+    return certificate ? QString::fromStdString(broker::subjectAsKafkaWritesIt(certificate.get())) : QString();
 }
 
 } // namespace

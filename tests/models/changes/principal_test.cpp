@@ -15,7 +15,8 @@ private slots:
         QTest::addColumn<QString>("mechanism");
         QTest::addColumn<QString>("principal");
         QTest::newRow("no login") << u"PLAINTEXT"_s << u"PLAIN"_s << QString();
-        QTest::newRow("certificate") << u"ssl"_s << QString() << u"CN=orders,O=Example"_s;
+        QTest::newRow("certificate") << u"ssl"_s << QString()
+                                     << uR"(1.2.840.113549.1.9.1=#1603614062,CN=a\=b,O=Example\, Inc.)"_s;
         QTest::newRow("SCRAM") << u"SASL_SSL"_s << u"SCRAM-SHA-512"_s << u"alice"_s;
         QTest::newRow("OAuth") << u"SASL_SSL"_s << u"OAUTHBEARER"_s << u"billing"_s;
         QTest::newRow("Kerberos") << u"SASL_PLAINTEXT"_s << u"GSSAPI"_s << u"etl@EXAMPLE.COM"_s;
@@ -42,7 +43,8 @@ private:
         const std::unique_ptr<EVP_PKEY, decltype(&::EVP_PKEY_free)> key(
             ::EVP_PKEY_Q_keygen(nullptr, nullptr, "ED25519"), ::EVP_PKEY_free);
         const std::unique_ptr<X509, decltype(&::X509_free)> made(::X509_new(), ::X509_free);
-        for (const auto& [field, value] : {std::pair("O", "Example"), std::pair("CN", "orders")})
+        for (const auto& [field, value] :
+             {std::pair("O", "Example, Inc."), std::pair("CN", "a=b"), std::pair("emailAddress", "a@b")})
             ::X509_NAME_add_entry_by_txt(::X509_get_subject_name(made.get()), field, MBSTRING_ASC,
                                          reinterpret_cast<const unsigned char*>(value), -1, -1, 0);
         ::X509_set_issuer_name(made.get(), ::X509_get_subject_name(made.get()));
