@@ -34,8 +34,19 @@ QString certificatePart(const QString& key, QString value) {
     return u"1.2.840.113549.1.9.1=#16"_s + QString::fromLatin1(encoded.toHex());
 }
 
+/// Java has words for nine attributes, which it writes in capitals. It writes the others by their number.
+Result<void> checkCertificateParts(const QStringList& parts) {
+    static const QRegularExpression possible(uR"(\A(?:CN|OU|O|L|ST|C|STREET|DC|UID|[\d.]+)=)"_s);
+    for (const auto& part : parts)
+        if (!part.contains(possible))
+            return matchesNobody(Text::tr("no certificate's name has “%1” in Kafka, which writes CN, OU, O, L, ST, C, "
+                                          "STREET, DC and UID in capitals, and other attributes by their number")
+                                     .arg(shown(part)));
+    return {};
+}
+
 /// Returns any other name unchanged.
-Result<QString> certificateName(const QString& name) {
+Result<QString> certificateName(const QString& name, const AclDialect& dialect) {
     static const QRegularExpression commonName(uR"((?:\A|[,/])\s*CN\s*=)"_s, QRegularExpression::CaseInsensitiveOption);
     static const QRegularExpression part(uR"(\G\s*([\w.]+)(\s*)=\s*("[^"]*"|(?:[^,\\]|\\.)*?)\s*(?:,|\z))"_s);
     if (!name.contains(commonName))
@@ -55,7 +66,11 @@ Result<QString> certificateName(const QString& name) {
                      "the opposite order and without spaces (as openssl x509 -subject -nameopt "
                      "RFC2253 does, after “subject=”)")
                 .arg(shown(name)));
-    return end == name.size() ? parts.join(u',') : name;
+    if (end != name.size())
+        return name;
+    if (dialect.keepsCertificateNames)
+        TRY(checkCertificateParts(parts));
+    return parts.join(u',');
 }
 
 Result<QString> admittedPrincipal(const QString& typed, const AclDialect& dialect) {
@@ -75,7 +90,14 @@ Result<QString> admittedPrincipal(const QString& typed, const AclDialect& dialec
         return matchesNobody(Text::tr("“%1” matches no user, because a star is a wildcard only in User:*; each user "
                                       "needs ACLs of its own")
                                  .arg(shown(principal)));
-    return QString(u"User:"_s + TRY(certificateName(name)));
+    return QString(u"User:"_s + TRY(certificateName(name, dialect)));
+}
+
+Result<QString> admittedAddress(const QString& typed) {
+    const QString address = TRY(clientAddress(typed));
+    if (address == u"0.0.0.0" || address == u"0:0:0:0:0:0:0:0")
+        return matchesNobody(Text::tr("no client has the address %1; the host * stands for all").arg(shown(typed)));
+    return address;
 }
 
 Result<QString> admittedHost(const QString& typed, const AclDialect& dialect) {
@@ -85,13 +107,13 @@ Result<QString> admittedHost(const QString& typed, const AclDialect& dialect) {
     if (host == kWildcard)
         return host;
     if (host.indexOf(u'/') <= 0)
-        return clientAddress(host);
+        return admittedAddress(host);
     if (!broker::security::checkHostRange(host.toStdString()))
         return matchesNobody(Text::tr("“%1” is not a subnet, such as 10.0.0.0/8").arg(shown(host)));
     if (dialect.honorsSubnets)
         return host;
     if (host.endsWith(host.contains(u':') ? u"/128"_s : u"/32"_s))
-        return clientAddress(host.section(u'/', 0, 0));
+        return admittedAddress(host.section(u'/', 0, 0));
     return matchesNobody(Text::tr("the subnet %1 matches no client, because this cluster compares only single "
                                   "addresses; subnets need Kafka 4.4 and its metadata.version")
                              .arg(shown(host)));

@@ -12,6 +12,8 @@ struct AclDialect {
     bool honorsSubnets = false;
     bool hasGlobs = false;     ///< * and ? are wildcards in principals and names, as they are at Aiven.
     bool hasOnlyUsers = false; ///< Every principal is known to have the type User.
+    /// No rule or plug-in renames a certificate, so its principal is its subject as Java writes it.
+    bool keepsCertificateNames = false;
 };
 
 /// Returns the ACL as Kafka has to store it to match what its author meant. If that is not clear, it fails with

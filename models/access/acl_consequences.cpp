@@ -7,6 +7,7 @@
 #include "models/access/text.h"
 #include "models/base/names.h"
 #include "models/changes/cluster_reads.h"
+#include "models/changes/principal.h"
 #include "models/operations/harm.h"
 #include "models/providers/provider_admin.h"
 #include "models/wire/admin_client.h"
@@ -120,12 +121,16 @@ public:
     }
 
     void noteLastRules() {
-        if (!m_before.settings().allowsEveryone.value_or(false))
+        const auto& allowsEveryone = m_before.settings().allowsEveryone;
+        const QString resources = allowsEveryone == false ? QString() : onlyCoveredBy(m_change.removed, m_after);
+        if (resources.isEmpty())
             return;
-        if (const QString resources = onlyCoveredBy(m_change.removed, m_after); !resources.isEmpty())
-            m_plan.warnings.append(Text::tr("This is the last ACL for %1. The brokers allow everyone where no ACL "
-                                            "exists, so everyone gains access.")
-                                       .arg(resources));
+        m_plan.warnings.append((allowsEveryone
+                                    ? Text::tr("This is the last ACL for %1. The brokers allow everyone where no ACL "
+                                               "exists, so everyone gains access.")
+                                    : Text::tr("This is the last ACL for %1. If the brokers run with "
+                                               "allow.everyone.if.no.acl.found=true, everyone gains access."))
+                                   .arg(resources));
     }
 
     void noteRunningGroups(bool shutsOutOthers) {
@@ -148,7 +153,7 @@ public:
 
     /// Adds a harm if the login takes away its own permission to change ACLs.
     void noteLockOut() {
-        const QString user = loginUser(m_context);
+        const QString user = changes::principalOf(m_context.cluster().config);
         const Question question{u"User:"_s + user, {}, AclResource::Cluster, kClusterName};
         if (user.isEmpty() || !m_before.allows(question, AclOperation::Alter) ||
             m_after.allows(question, AclOperation::Alter))

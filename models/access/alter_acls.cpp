@@ -53,11 +53,22 @@ QString grants(const QList<AclRule>& rules) {
     return parts.join(u"; "_s);
 }
 
+void warnOfIneffective(const QList<AclRule>& rules, const AclDialect& dialect, Plan& plan) {
+    for (const auto& rule : rules)
+        if (const QString why = whyIneffective(rule, dialect); !why.isEmpty())
+            plan.warnings.append(Text::tr("An ACL comes back that matches nobody: %1.").arg(why));
+    plan.warnings.removeDuplicates();
+}
+
 /// Returns the change with its new ACLs as Kafka has to store them, and adds what was corrected to the plan.
 Result<AlterAcls> withAdmittedAcls(AlterAcls change, operations::Context& context, Plan& plan) {
-    if (change.restores || change.add.isEmpty())
+    if (change.add.isEmpty())
         return change;
     const AclDialect dialect = TRY(readAclDialect(context, change.add));
+    if (change.restores) {
+        warnOfIneffective(change.add, dialect, plan);
+        return change;
+    }
     for (auto& rule : change.add) {
         const AclRule written = rule;
         rule = TRY(admitted(written, dialect));

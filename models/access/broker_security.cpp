@@ -53,6 +53,11 @@ bool hasOnlyUsersIn(const QList<client::ConfigEntry>& settings) {
            (builder.isEmpty() || builder.startsWith(u"org.apache.kafka."));
 }
 
+/// A listener can have rules of its own, under a longer name.
+bool mapsCertificates(const client::ConfigEntry& setting) {
+    return setting.name.endsWith(u"ssl.principal.mapping.rules") && setting.value != u"DEFAULT"_s;
+}
+
 QList<ScramMechanism> scramAmong(const QStringList& names) {
     QList<ScramMechanism> found{ScramMechanism::Sha512, ScramMechanism::Sha256};
     found.removeIf([&names](ScramMechanism each) { return !names.contains(nameOf(each), Qt::CaseInsensitive); });
@@ -112,6 +117,7 @@ BrokerSecurity brokerSecurityIn(const QList<client::ConfigEntry>& settings, cons
     BrokerSecurity security;
     security.superUsers = superUsersIn(settings);
     security.hasOnlyUsers = hasOnlyUsersIn(settings);
+    security.keepsCertificateNames = security.hasOnlyUsers && std::ranges::none_of(settings, mapsCertificates);
     const QString allowEveryone = u"allow.everyone.if.no.acl.found"_s;
     // Brokers list the authorizer's settings only if they are set. One that lists super.users leaves none out.
     if (const auto value = reportedValue(settings, allowEveryone))
@@ -178,8 +184,10 @@ Result<AuthorizerSettings> readAuthorizerSettings(operations::Context& context, 
 Result<AclDialect> readAclDialect(operations::Context& context, const QList<client::AclRule>& rules) {
     auto* admin = TRY(context.backend<wire::AdminClient>());
     const bool honorsSubnets = TRY(readHonorsSubnets(*admin, rules));
-    const bool isManaged = !providers::providerOf(context).name().isEmpty();
-    return AclDialect{honorsSubnets, isManaged, !isManaged && readBrokerSecurity(context).hasOnlyUsers};
+    if (!providers::providerOf(context).name().isEmpty())
+        return AclDialect{.honorsSubnets = honorsSubnets, .hasGlobs = true};
+    const BrokerSecurity security = readBrokerSecurity(context);
+    return AclDialect{honorsSubnets, false, security.hasOnlyUsers, security.keepsCertificateNames};
 }
 
 } // namespace models::access

@@ -30,6 +30,7 @@ struct BrokerSecurity {
     bool needsIdempotentWrite = false;  ///< Before Kafka 2.8, Write on a topic was not enough for idempotence.
     /// The brokers use Apache Kafka's own authorizer and principals, so every principal has the type User.
     bool hasOnlyUsers = false;
+    bool keepsCertificateNames = false; ///< See AclDialect.
     LoginListener login;
 };
 

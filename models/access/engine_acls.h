@@ -14,6 +14,13 @@ inline broker::security::Operation forEngine(client::AclOperation operation) {
     return static_cast<broker::security::Operation>(operation);
 }
 
+/// Before a controller looks at a topic's own ACLs, it lets those create or delete it who have that right on the
+/// cluster.
+inline bool isAlsoGrantedOnCluster(client::AclResource resource, client::AclOperation operation) {
+    return resource == client::AclResource::Topic &&
+           (operation == client::AclOperation::Create || operation == client::AclOperation::Delete);
+}
+
 /// An ACL that has only the rule's resource pattern.
 inline broker::security::Acl patternForEngine(const client::AclRule& rule) {
     broker::security::Acl acl;

@@ -97,9 +97,8 @@ bool applies(const AclRule& rule, const Question& question, AclOperation operati
     return request.isAllowedBy(security::Authorizer(security::Authorizer::Options()), operation) != denies;
 }
 
-/// Before a broker looks at a new topic's own ACLs, it lets those create it who have Create on the cluster.
 std::optional<Question> clusterQuestionFor(const Question& question, AclOperation operation) {
-    if (question.resource != AclResource::Topic || operation != AclOperation::Create)
+    if (!isAlsoGrantedOnCluster(question.resource, operation))
         return std::nullopt;
     return Question{question.principal, question.host, AclResource::Cluster, kClusterName};
 }

@@ -1,5 +1,6 @@
 #include "models/access/who_may.h"
 
+#include "models/access/engine_acls.h"
 #include "models/access/sentences.h"
 #include "models/access/text.h"
 #include "models/base/names.h"
@@ -30,7 +31,7 @@ QStringList principalsToList(const Evaluator& evaluator, const Question& questio
     QStringList all = evaluator.principalsOn(question.resource, question.name);
     if (all.isEmpty())
         all.append(kAnyUser);
-    if (question.resource == client::AclResource::Topic && operation == AclOperation::Create)
+    if (isAlsoGrantedOnCluster(question.resource, operation))
         all += evaluator.principalsOn(client::AclResource::Cluster, kClusterName) << kAnyUser;
     all += evaluator.settings().superUsers;
     all.removeDuplicates();

@@ -26,6 +26,7 @@ from support.rig import check, equal, samsa, timed, wait
 USERS = ["ana", "ben", "cy"]
 PASSWORD = "only for this check"
 NAMES = {"topic": ["pay", "pay.eu", "pay.us", "orders"], "group": ["bill", "bill-1", "ship"]}
+FORBIDDEN_TOPIC = "forbidden"  # It does not exist.
 PATTERNS = {"topic": ["pay", "pay.", "ord", "pay.*"], "group": ["bill", "bill-", "bill-*"]}
 OPERATIONS = {"topic": "ALL ALL ALL READ READ WRITE CREATE DELETE ALTER DESCRIBE DESCRIBE_CONFIGS ALTER_CONFIGS".split(),
               "group": "ALL READ READ DELETE DESCRIBE".split()}
@@ -60,7 +61,8 @@ def acl(kind: str, name: str, principal: str, operation: str, host: str = "*", *
 
 def random_acl(chance: random.Random, hosts: list[str]) -> AclBinding:
     if chance.random() < 0.04:  # librdkafka calls the cluster a broker.
-        return acl("broker", "kafka-cluster", chance.choice(PRINCIPALS), "CREATE", chance.choice(hosts))
+        return acl("broker", "kafka-cluster", chance.choice(PRINCIPALS), chance.choice(["CREATE", "ALL"]),
+                   chance.choice(hosts))
     kind = chance.choice(["topic", "topic", "group"])
     name = chance.choice(NAMES[kind] + PATTERNS[kind] + ["*"])
     return acl(kind, name, chance.choice(PRINCIPALS), chance.choice(OPERATIONS[kind]), chance.choice(hosts),
@@ -115,9 +117,12 @@ def topic_requests(client: AdminClient, producer: Producer, topic: str) -> dict[
         "AlterConfigs": lambda: is_served(client.incremental_alter_configs(
             [ConfigResource("topic", topic, incremental_configs=[setting])], validate_only=True)),
     }
+    # Everyone is denied that topic, so only a right on the cluster gets past the authorizer. It deletes every topic.
+    if is_served(client.delete_topics([FORBIDDEN_TOPIC])):
+        requests["Delete"] = lambda: True
     if requests["Describe"]():  # The client sends the others only to a leader that it knows.
         requests["Write"] = lambda: can_write(producer, topic)
-        requests["Delete"] = lambda: is_served(client.delete_records([TopicPartition(topic, 0, 0)]))
+        requests.setdefault("Delete", lambda: is_served(client.delete_records([TopicPartition(topic, 0, 0)])))
     return requests
 
 
@@ -146,6 +151,7 @@ def random_acls_are_predicted(admin: AdminClient, seeds: range, hosts: list[str]
     for seed in seeds:
         chance = random.Random(seed)
         acls = {random_acl(chance, hosts) for _ in range(chance.choice([6, 30, 60, 60]))}
+        acls.add(acl("topic", FORBIDDEN_TOPIC, "User:*", "ALL", denies=True))
         replace_acls(admin, acls)
         for user in USERS:
             predicted = predicted_rights(user)

@@ -214,7 +214,9 @@ private slots:
     }
 
     void changingTheOwnLoginIsWarnedOf() {
-        m_rig->cluster.config.set(u"sasl.username"_s, u"bob"_s);
+        m_rig->cluster.config.properties = {{u"security.protocol"_s, u"SASL_SSL"_s},
+                                            {u"sasl.mechanism"_s, u"SCRAM-SHA-512"_s},
+                                            {u"sasl.username"_s, u"bob"_s}};
         m_cluster->users = {{u"bob"_s, {{client::ScramMechanism::Sha512, 4096}}}};
         QVERIFY(planned(AlterScramUser{credential(u"bob"_s, "x")})
                     ->warnings.join(u' ')
@@ -230,6 +232,11 @@ private slots:
         QCOMPARE(planned(AlterAcls{{}, {alter}})->typeToConfirm, u"User:bob"_s);
         m_cluster->rules = {alter, all};
         QVERIFY(planned(AlterAcls{{}, {alter}})->harms.isEmpty());
+
+        m_rig->cluster.config.properties = {{u"security.protocol"_s, u"SASL_SSL"_s},
+                                            {u"sasl.mechanism"_s, u"OAUTHBEARER"_s},
+                                            {u"sasl.oauthbearer.client.id"_s, u"bob"_s}};
+        QCOMPARE(kindsOf(planned(AlterAcls{{}, {alter, all}})->harms), QList{operations::HarmKind::Lockout});
     }
 
     void badCredentialsAreRefusedBefore() {

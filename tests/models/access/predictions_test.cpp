@@ -29,6 +29,7 @@ namespace {
 /// It has one broker, and the running group `billing`, which reads `payments`.
 struct ClusterWithGroup : tests::RuledCluster {
     std::optional<QString> allowsEveryone = u"false"_s; ///< Apache Kafka hides the value.
+    QString mappingRules = u"DEFAULT"_s;
 
     Result<client::ClusterMetadata> metadata() override {
         auto metadata = RuledCluster::metadata();
@@ -38,6 +39,7 @@ struct ClusterWithGroup : tests::RuledCluster {
     Result<QList<client::ConfigEntry>> configs(const client::ConfigResource&) override {
         return QList<client::ConfigEntry>{
             {.name = u"allow.everyone.if.no.acl.found"_s, .value = allowsEveryone, .synonyms = {}},
+            {.name = u"ssl.principal.mapping.rules"_s, .value = mappingRules, .synonyms = {}},
             {.name = u"authorizer.class.name"_s,
              .value = u"org.apache.kafka.metadata.authorizer.StandardAuthorizer"_s,
              .synonyms = {}}};
@@ -109,12 +111,14 @@ private slots:
         row("principal", R"(User:CN=a,O=Shop\, Inc.)", R"(User:CN=a,O=Shop\, Inc.)");
         row("principal", "EMAILADDRESS=a@b, CN=a", "User:1.2.840.113549.1.9.1=#1603614062,CN=a");
         row("principal", "User:CN=*.example.org", "User:CN=*.example.org");
-        for (const char* written : {"/C=DE/CN=a", "C = DE, CN = a", "User:app-*", "Users:alice", "User:"})
+        for (const char* written : {"/C=DE/CN=a", "C = DE, CN = a", "User:app-*", "Users:alice", "User:", "cn=a,o=b",
+                                    "CN=a, S=Bavaria", "CN=a, SERIALNUMBER=12"})
             row("principal", written, "");
         row("host", "/10.0.0.1", "10.0.0.1");
         row("host", "10.0.0.1/32", "10.0.0.1");
         row("host", "2001:DB8::1", "2001:db8:0:0:0:0:0:1");
-        for (const char* written : {"localhost", "10.0.0.*", "10.0.0.1:9092", "10.0.0.1,10.0.0.2", "10.0.0.0/8"})
+        for (const char* written :
+             {"localhost", "10.0.0.*", "10.0.0.1:9092", "10.0.0.1,10.0.0.2", "10.0.0.0/8", "0.0.0.0", "::"})
             row("host", written, "");
         row("name", "billing-*", "billing-");
         for (const char* written : {"*-billing", ".*", "billing "})
@@ -145,8 +149,38 @@ private slots:
         QVERIFY(
             m_rig->run("acl remove", {{"principal", "CN=a, O=b"}, {"topic", "pay*"}, {"deny", "true"}}).value().seen);
         QVERIFY(m_cluster->rules.isEmpty());
+        const auto again = m_rig->plan(AlterAcls{.add = rules, .remove = {}, .restores = true}).value();
+        QVERIFY(again.warnings.join(u' ').contains(u"matches nobody"));
         QVERIFY(m_rig->undo().value().seen);
         QCOMPARE(m_cluster->rules, rules);
+    }
+
+    void mappingRulesMayRenameACertificate() {
+        const AlterAcls change{{readRule(u"cn=a,o=b"_s, u"orders"_s)}, {}};
+        QVERIFY(!m_rig->plan(change));
+        m_cluster->mappingRules = u"RULE:^.*$/$0/L"_s;
+        QVERIFY(m_rig->plan(change));
+    }
+
+    void aRightOnTheClusterDeletesEveryTopic() {
+        auto onCluster = readRule(u"a"_s, models::access::kClusterName, AclResource::Cluster);
+        auto denial = asDenial(readRule(u"a"_s, u"orders"_s));
+        onCluster.operation = denial.operation = AclOperation::All;
+        const models::access::Evaluator evaluator({onCluster, denial, readRule(u"b"_s, u"orders"_s)});
+        QVERIFY(evaluator.allows({u"User:a"_s, {}, AclResource::Topic, u"orders"_s}, AclOperation::Delete));
+        const auto all =
+            accessTo(evaluator, {{}, {}, AclResource::Topic, u"other"_s}, {u"other"_s}, AclOperation::Delete);
+        QCOMPARE(all.value(0).principal, u"User:a"_s);
+    }
+
+    void theLastAclMayOpenATopic() {
+        m_cluster->rules = {readRule(u"a"_s, u"orders"_s)};
+        const auto warns = [this] {
+            return m_rig->plan(AlterAcls{{}, m_cluster->rules}).value().warnings.join(u' ').contains(u"everyone gains");
+        };
+        QVERIFY(!warns());
+        m_cluster->allowsEveryone.reset();
+        QVERIFY(warns());
     }
 
     void whatWasCorrectedIsRemovedWithTheSameWords() {
