@@ -1,6 +1,9 @@
 #include "models/review/access_facts.h"
 
+#include "models/access/alter_acls.h"
 #include "models/review/text.h"
+
+#include <set>
 
 namespace models::review {
 
@@ -36,10 +39,13 @@ AccessFacts::AccessFacts(const Facts& facts)
         if (rule.operation == AclOperation::ClusterAction && rule.permission == client::AclPermission::Allow &&
             rule.principal != access::kAnyUser)
             m_administrators.insert(rule.principal);
+    for (const auto& topic : facts.metadata.topics)
+        m_topics.append(topic.name);
+    m_topics.sort();
 }
 
 access::AclDialect AccessFacts::dialectOf(const AclRule& rule) const {
-    return {m_facts.honorsSubnets, rule.isGlob, m_security.hasOnlyUsers};
+    return {m_facts.honorsSubnets, rule.isGlob, m_security.hasOnlyUsers, m_security.keepsCertificateNames};
 }
 
 QString AccessFacts::whyIneffective(AclRule rule) const {
@@ -54,11 +60,43 @@ bool AccessFacts::isWide(const AclRule& rule) const {
     const bool isForAnyone =
         (rule.principal == access::kAnyUser || rule.principal == u"User:ANONYMOUS") && rule.host == access::kWildcard;
     const bool isForAllTopics = rule.resource == AclResource::Topic && access::isWildcard(rule);
-    const bool isTooMuch = (isForAllTopics && allowsAnyOf(rule, {Read, Write, Delete, Alter, AlterConfigs})) ||
-                           (rule.resource == AclResource::Cluster && allowsAnyOf(rule, {Alter, AlterConfigs})) ||
-                           (isForAnyone && rule.resource != AclResource::TransactionalId &&
-                            allowsAnyOf(rule, {Write, Delete, Alter, AlterConfigs, ClusterAction}));
+    const bool isTooMuch =
+        (isForAllTopics && allowsAnyOf(rule, {Read, Write, Delete, Alter, AlterConfigs})) ||
+        (rule.resource == AclResource::Cluster && allowsAnyOf(rule, {Alter, AlterConfigs, Delete})) ||
+        (isForAnyone && rule.resource != AclResource::TransactionalId &&
+         allowsAnyOf(rule, {Write, Delete, Alter, AlterConfigs, ClusterAction}));
     return isTooMuch && whyIneffective(rule).isEmpty();
+}
+
+bool AccessFacts::mayBeBroker(const QString& principal) const {
+    if (!m_facts.users || !m_facts.brokerSettings || m_facts.brokerSettings->isEmpty())
+        return true;
+    const auto usesScram = [this](const QString& name) { return m_facts.brokerSetting(name).startsWith(u"SCRAM-"); };
+    const auto isIt = [&principal](const client::ScramUser& user) { return principal == u"User:"_s + user.name; };
+    return std::ranges::none_of(*m_facts.users, isIt) || usesScram(u"sasl.mechanism.inter.broker.protocol"_s) ||
+           usesScram(u"sasl.mechanism.controller.protocol"_s);
+}
+
+Fix AccessFacts::unlessOpening(const Fix& fix) const {
+    const auto* change = fix.change.as<access::AlterAcls>();
+    if (change == nullptr || m_security.allowsEveryone == false)
+        return fix;
+    const std::set<AclRule> removed(change->remove.begin(), change->remove.end());
+    const access::Evaluator added(change->add);
+    const auto staysClosed = [&](const QString& topic) {
+        return !added.nothingWritten(AclResource::Topic, topic) ||
+               std::ranges::any_of(m_evaluator.relevantRules({{}, {}, AclResource::Topic, topic}),
+                                   [&](int place) { return !removed.contains(m_evaluator.rules()[place]); });
+    };
+    if (staysClosed(access::kWildcard))
+        return fix;
+    for (const auto& rule : removed)
+        for (const auto& topic : access::namesCoveredBy(rule, m_topics))
+            if (rule.resource == AclResource::Topic && !staysClosed(topic))
+                return {Text::tr("Give %1 other ACLs before you delete these. Where none is left, "
+                                 "allow.everyone.if.no.acl.found can let everyone in.")
+                            .arg(topic)};
+    return fix;
 }
 
 QList<access::GroupWork> AccessFacts::work(bool withStopped) const {

@@ -21,6 +21,10 @@ public:
     [[nodiscard]] bool isAdministrator(const QString& principal) const { return m_administrators.contains(principal); }
     /// Whether the ACL allows more than one client needs, and its principal is no administrator.
     [[nodiscard]] bool isWide(const client::AclRule& rule) const;
+    /// Whether the brokers may log in to each other as this principal. Kafka does not say under which name they do.
+    [[nodiscard]] bool mayBeBroker(const QString& principal) const;
+    /// Returns the fix, or only advice if it deletes the last ACLs of a topic that may then be open to everyone.
+    [[nodiscard]] Fix unlessOpening(const Fix& fix) const;
     /// What the running groups are doing. With `withStopped`, also what the others have committed offsets for.
     [[nodiscard]] QList<access::GroupWork> work(bool withStopped) const;
 
@@ -29,6 +33,7 @@ private:
     access::BrokerSecurity m_security;
     access::Evaluator m_evaluator;
     QSet<QString> m_administrators;
+    QStringList m_topics; ///< They are sorted.
 };
 
 /// A row for each ACL.

@@ -97,8 +97,10 @@ Result<Checked> findAclsWithoutUser(const Facts& facts) {
             byPrincipal[rule.principal].append(rule);
     const bool mayLogInOtherwise = hasLoginsBesideScram(facts);
     Checked checked;
-    for (const auto& [principal, rules] : byPrincipal.asKeyValueRange())
-        checked.findings.append(missingUserFinding(principal, rules, mayLogInOtherwise));
+    for (const auto& [principal, rules] : byPrincipal.asKeyValueRange()) {
+        auto& finding = checked.findings.emplaceBack(missingUserFinding(principal, rules, mayLogInOtherwise));
+        finding.fix = acls.unlessOpening(finding.fix);
+    }
     return checked;
 }
 
@@ -198,7 +200,7 @@ Result<Checked> findIneffectiveAcls(const Facts& facts) {
         finding.key = u"allow"_s;
         finding.sentence = Text::tr("%n ACL(s) can match no client, so nobody gains access.", nullptr,
                                     static_cast<int>(grants.size()));
-        finding.fix = deletionOfAcls(grants);
+        finding.fix = acls.unlessOpening(deletionOfAcls(grants));
     }
     return checked;
 }
@@ -216,7 +218,7 @@ Result<Checked> findOpenAccess(const Facts& facts) {
     if (!facts.acls)
         return std::unexpected(facts.acls.error());
     const AccessFacts acls(facts);
-    if (!acls.security().allowsEveryone.value_or(false))
+    if (acls.security().allowsEveryone == false)
         return Checked();
     finding.evidence.table.columns = {{u"topic"_s, Text::tr("Topic")}};
     for (const auto& topic : facts.metadata.topics)
@@ -224,6 +226,8 @@ Result<Checked> findOpenAccess(const Facts& facts) {
             finding.subjects.append(topic.name);
             finding.evidence.table.rows.append({topic.name, {{topic.name}}});
         }
+    if (!acls.security().allowsEveryone && !finding.subjects.isEmpty())
+        return fail(ErrorCode::Unsupported, {}, Text::tr("the brokers do not reveal allow.everyone.if.no.acl.found"));
     finding.sentence = Text::tr("Every user may read, write and delete %1.").arg(changes::someOf(finding.subjects));
     finding.evidence.headline = Text::tr("The brokers allow everyone where no ACL exists.");
     finding.fix.sentence = Text::tr("Give each client its ACLs, and then turn off allow.everyone.if.no.acl.found.");

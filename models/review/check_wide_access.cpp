@@ -159,6 +159,14 @@ Fix narrowingFix(const QList<AclRule>& wide, const std::optional<QList<AclRule>>
             Text::tr("Narrow access"), access::AlterAcls{*replacements, wide}};
 }
 
+/// Brokers that lose ClusterAction can neither replicate nor reach the controller.
+bool brokersMayRelyOn(const QList<AclRule>& wide, const AccessFacts& acls) {
+    return std::ranges::any_of(wide, [&acls](const AclRule& rule) {
+        return rule.resource == AclResource::Cluster && access::includes(rule, AclOperation::ClusterAction) &&
+               acls.mayBeBroker(rule.principal);
+    });
+}
+
 Finding wideFinding(const QString& principal, const QList<AclRule>& wide, const AccessFacts& acls) {
     const bool isEveryone = principal == access::kAnyUser;
     const bool onlyReads = std::ranges::count(wide, AclOperation::Read, &AclRule::operation) == wide.size();
@@ -194,7 +202,12 @@ Result<Checked> findWideAccess(const Facts& facts) {
     const bool seesAllClients = facts.groups && facts.groupVisibility.isExact() && facts.topicVisibility.isExact();
     for (const auto& [principal, own] : wide.asKeyValueRange()) {
         Finding finding = wideFinding(principal, own, acls);
-        finding.fix = narrowingFix(own, seesAllClients ? narrowing.replacementsOf(own) : std::nullopt);
+        if (brokersMayRelyOn(own, acls))
+            finding.fix = {Text::tr("Make sure that the brokers do not rely on these ACLs, and then narrow them. "
+                                    "Brokers that lose ClusterAction stop replicating.")};
+        else
+            finding.fix =
+                acls.unlessOpening(narrowingFix(own, seesAllClients ? narrowing.replacementsOf(own) : std::nullopt));
         checked.findings.append(finding);
     }
     return checked;

@@ -133,6 +133,37 @@ private slots:
         QVERIFY(!may(applyFixes(built), u"ana"_s, Operation::Read, u"orders"_s));
     }
 
+    void noFixTakesClusterActionFromWhatMayBeABroker() {
+        const auto hasFix = [](const QString& user, const QString& mechanism) {
+            auto built = cluster({acl(user, Operation::All, models::access::kClusterName, Resource::Cluster)});
+            built.setOnBrokers(u"sasl.mechanism.inter.broker.protocol"_s, mechanism);
+            return static_cast<bool>(findingsOf(built).first().fix.change);
+        };
+        QVERIFY(hasFix(u"ana"_s, u"PLAIN"_s));
+        QVERIFY(!hasFix(u"ana"_s, u"SCRAM-SHA-512"_s));
+        for (const auto& user : {u"CN=kafka-1"_s, u"ANONYMOUS"_s, u"*"_s})
+            QVERIFY(!hasFix(user, u"PLAIN"_s));
+    }
+
+    void noFixOpensATopicToEveryone() {
+        for (const auto& rule : {acl(u"gone"_s, Operation::Read, u"quiet"_s), acl(u"ana"_s, Operation::All, u"*"_s),
+                                 acl(u"app-*"_s, Operation::Read, u"quiet"_s)}) {
+            auto built = cluster({rule});
+            built.setOnBrokers(u"allow.everyone.if.no.acl.found"_s, u"true"_s);
+            QVERIFY(!applyFixes(built).nothingWritten(Resource::Topic, u"quiet"_s));
+            built.facts.acls->append(acl(u"ben"_s, Operation::Describe, u"*"_s));
+            applyFixes(built);
+            QVERIFY(!built.facts.acls->contains(rule));
+        }
+    }
+
+    void aHiddenSettingIsNotTakenForFine() {
+        auto built = cluster({});
+        const QString name = u"allow.everyone.if.no.acl.found"_s;
+        built.facts.brokerSettings->first().entries.insert(name, {.name = name, .value = {}, .synonyms = {}});
+        QCOMPARE(models::review::review(built.facts, accessChecks()).gaps.value(0).kind, u"open-access"_s);
+    }
+
     void topicsThatNoAclProtectsAreReported() {
         auto built = cluster({acl(u"ana"_s, Operation::Read, u"orders"_s)});
         built.setOnBrokers(u"allow.everyone.if.no.acl.found"_s, u"true"_s);

@@ -48,6 +48,7 @@ FactsBuilder::FactsBuilder(int brokers) {
         facts.directories->insert(id, {{u"/data"_s, false, kDiskBytes, kDiskBytes, {}}});
     }
     facts.registeredBrokers = facts.metadata.brokers;
+    setOnBrokers(u"allow.everyone.if.no.acl.found"_s, u"false"_s);
 }
 
 FactsBuilder& FactsBuilder::topic(const QString& name, int partitions, int replicas) {
