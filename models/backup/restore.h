@@ -71,6 +71,15 @@ Result<QStringList> restoreTopic(const client::ApprovedPlan& approved, operation
                                  const Archive& archive, const RestoreBackup& request, TopicRestore topic, int brokers,
                                  Activity& activity, qint64& messages);
 
+/// Saved ACLs that the target lacks. One that would match nobody there is left out, and not corrected, because that
+/// could give access which nobody had.
+struct MissingAcls {
+    QList<client::AclRule> usable = {};
+    QList<Difference> leftOut = {};
+};
+Result<MissingAcls> missingAcls(operations::Context& context, QList<client::AclRule> saved,
+                                const QList<client::AclRule>& present);
+
 // restore_groups.cpp
 
 struct Placement {

@@ -242,7 +242,7 @@ Result<void> describeSchemas(Context& context, const TopicRestore& topic, Plan& 
     return {};
 }
 
-Result<void> describeAcls(Context& context, const QList<client::AclRule>& rules, Plan& plan) {
+Result<void> describeAcls(Context& context, const QList<client::AclRule>& rules, Plan& plan, Differences& differences) {
     if (rules.isEmpty())
         return {};
     const auto present = access::readAcls(context);
@@ -255,9 +255,10 @@ Result<void> describeAcls(Context& context, const QList<client::AclRule>& rules,
             ErrorCode::Refused, {},
             Text::tr("the saved ACLs cannot be restored: %1; use another login, or leave them out (--skip acls)")
                 .arg(present.error().why));
-    for (const auto& rule : rules)
-        if (const operations::PlanLine line{u"ACL"_s, {}, access::sentenceOf(rule)};
-            !present->contains(rule) && !plan.lines.contains(line)) {
+    const auto missing = TRY(missingAcls(context, rules, *present));
+    differences += missing.leftOut;
+    for (const auto& rule : missing.usable)
+        if (const operations::PlanLine line{u"ACL"_s, {}, access::sentenceOf(rule)}; !plan.lines.contains(line)) {
             plan.lines.append(line);
             plan.safety = std::max(plan.safety, Safety::Disruptive);
         }
@@ -306,7 +307,7 @@ Result<bool> describeTopic(Context& context, const RestoreBackup& request, const
     describeLimits(topic, meanwhile, differences);
     if (!request.skipped.contains(u"schemas") && !saved.schemas.isEmpty())
         TRY(describeSchemas(context, topic, plan, differences));
-    TRY(describeAcls(context, topic.acls(request), plan));
+    TRY(describeAcls(context, topic.acls(request), plan, differences));
     if (topic.chosen.isMasked)
         plan.safety = std::max(plan.safety, Safety::Disruptive);
     TRY(describeSettings(context, request, topic, plan, differences));

@@ -1,4 +1,5 @@
 // Compares the chosen topics with the target cluster, and with the journals of earlier restores.
+#include "models/access/broker_security.h"
 #include "models/backup/batches.h"
 #include "models/backup/probes.h"
 #include "models/backup/restore.h"
@@ -390,6 +391,28 @@ QList<client::AclRule> TopicRestore::acls(const RestoreBackup& request) const {
         rules.append(rule);
     }
     return rules;
+}
+
+Result<MissingAcls> missingAcls(operations::Context& context, QList<client::AclRule> saved,
+                                const QList<client::AclRule>& present) {
+    saved.removeIf([&present](const client::AclRule& rule) { return present.contains(rule); });
+    const auto dialect = TRY(access::readAclDialect(context, saved));
+    MissingAcls missing;
+    for (const auto& rule : std::as_const(saved)) {
+        const QString why = access::whyIneffective(rule, dialect);
+        if (why.isEmpty()) {
+            missing.usable.append(rule);
+            continue;
+        }
+        missing.leftOut.append(
+            {u"acl"_s,
+             Text::tr("The ACL “%1” cannot work here, and is left out: %2.").arg(access::sentenceOf(rule), why)});
+        // Even an ACL that matches nobody closes its resource where the brokers allow everyone without one.
+        if (rule.permission == client::AclPermission::Deny ||
+            access::readBrokerSecurity(context).allowsEveryone != false)
+            missing.leftOut.last().harm = operations::HarmKind::Leak;
+    }
+    return missing;
 }
 
 Result<Restore> prepareRestore(operations::Context& context, const Archive& archive, const RestoreBackup& request) {

@@ -202,14 +202,16 @@ private:
     }
 
     Result<void> giveAcls() {
-        auto rules = m_topic.acls(m_request);
+        const auto rules = m_topic.acls(m_request);
         if (rules.isEmpty())
             return {};
         const auto present = access::readAcls(m_context);
         if (!present) // The plan has said if the cluster has no ACLs.
             return present.error().code == ErrorCode::Unsupported ? Result<void>() : std::unexpected(present.error());
-        rules.removeIf([&present](const client::AclRule& rule) { return present->contains(rule); });
-        return rules.isEmpty() ? Result<void>() : noted(m_admin.access().createAcls(m_approved, rules, 20s));
+        const auto [usable, leftOut] = TRY(missingAcls(m_context, rules, *present));
+        for (const auto& each : leftOut)
+            m_context.noteLeftOut(each.sentence);
+        return usable.isEmpty() ? Result<void>() : noted(m_admin.access().createAcls(m_approved, usable, 20s));
     }
 
     /// Fails before the first message is written if the topic cannot be made to accept all of them.

@@ -313,6 +313,20 @@ private slots:
             "samsa cluster kill last 1; echo 13 | kcat -P -b $BOOTSTRAP_SERVERS -t gaps -X enable.idempotence=true\n"
             "samsa cluster down last; samsa cluster up last; same $(get gaps) $(seq -s, 3 13)\n");
     }
+
+    // The backup comes from a cluster that honors subnets, and goes to one that does not.
+    void anAclThatCannotWorkOnTheTargetIsLeftOut() {
+        m_home.reset();
+        m_home = std::make_unique<tests::BackupHome>(QStringLiteral("--brokers 1 --secure"));
+        VERIFY_SCRIPT(
+            "samsa cluster upgrade dev --feature metadata.version=32; dev topic create pay --partitions 1\n"
+            "dev acl add ana --topic pay --operation Read\n"
+            "dev acl add ana --topic pay --operation Read --deny --host 10.0.0.0/8\n"
+            "dev topic send pay one; dev backup create p -t pay; samsa cluster up older --brokers 1 --secure\n"
+            "fails '--allow leak' samsa backup restore p -c older --yes\n"
+            "partly 10.0.0.0/8 samsa backup restore p -c older --yes --allow leak\n"
+            "says ALLOW samsa acl export -c older; same $(grep -c User: out) 1\n");
+    }
 };
 
 SAMSA_TEST(RestoreTest)
