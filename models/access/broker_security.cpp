@@ -53,9 +53,10 @@ bool hasOnlyUsersIn(const QList<client::ConfigEntry>& settings) {
            (builder.isEmpty() || builder.startsWith(u"org.apache.kafka."));
 }
 
-/// A listener can have rules of its own, under a longer name.
-bool mapsCertificates(const client::ConfigEntry& setting) {
-    return setting.name.endsWith(u"ssl.principal.mapping.rules") && setting.value != u"DEFAULT"_s;
+/// A listener can have mapping rules of its own, or a plug-in that takes the names of its logins from LDAP.
+bool givesOtherNames(const client::ConfigEntry& setting) {
+    return (setting.name.endsWith(u"ssl.principal.mapping.rules") && setting.value != u"DEFAULT"_s) ||
+           setting.name.endsWith(u".sasl.server.callback.handler.class");
 }
 
 QList<ScramMechanism> scramAmong(const QStringList& names) {
@@ -117,7 +118,7 @@ BrokerSecurity brokerSecurityIn(const QList<client::ConfigEntry>& settings, cons
     BrokerSecurity security;
     security.superUsers = superUsersIn(settings);
     security.hasOnlyUsers = hasOnlyUsersIn(settings);
-    security.keepsCertificateNames = security.hasOnlyUsers && std::ranges::none_of(settings, mapsCertificates);
+    security.keepsCertificateNames = security.hasOnlyUsers && std::ranges::none_of(settings, givesOtherNames);
     const QString allowEveryone = u"allow.everyone.if.no.acl.found"_s;
     // Brokers list the authorizer's settings only if they are set. One that lists super.users leaves none out.
     if (const auto value = reportedValue(settings, allowEveryone))
