@@ -6,6 +6,7 @@
 #include "models/providers/provider_admin.h"
 #include "models/session/visibility_tracker.h"
 #include "models/wire/admin_client.h"
+#include "models/wire/all_groups.h"
 #include "models/wire/maintenance_client.h"
 
 #include <algorithm>
@@ -94,6 +95,14 @@ bool hasCoordinator(const client::TopicState* offsets, const QString& group) {
     return offsets == nullptr || offsets->partitions.isEmpty() || offsetsPartitionOf(group, *offsets).leader >= 0;
 }
 
+/// Asking about one group takes a round trip, and asking about all takes a few. It is empty where that does not pay.
+wire::AllGroups manyGroupsTogether(const Context& context, qsizetype count) {
+    constexpr qsizetype kAskedSinglyMax = 20;
+    const auto& config = context.cluster().config;
+    return count > kAskedSinglyMax && wire::WireClient::supportsConfig(config) ? wire::allGroups(config)
+                                                                               : wire::AllGroups();
+}
+
 /// For each topic, the groups that have offsets in it.
 QHash<QString, QStringList> readersByTopic(Context& context) {
     const auto admin = context.backend<wire::AdminClient>();
@@ -101,13 +110,18 @@ QHash<QString, QStringList> readersByTopic(Context& context) {
         return {};
     const auto metadata = metadataOf(context).value_or(client::ClusterMetadata());
     const auto* offsetsTopic = topicIn(metadata, u"__consumer_offsets"_s);
+    const auto groups = (*admin)->groups().value_or(QList<client::GroupListing>());
+    const auto known = manyGroupsTogether(context, groups.size()).committed;
     QHash<QString, QStringList> readers;
-    for (const auto& group : (*admin)->groups().value_or(QList<client::GroupListing>())) {
-        if (!hasCoordinator(offsetsTopic, group.id))
+    bool hasTimedOut = false; // A warning is not worth one timeout for each group.
+    for (const auto& group : groups) {
+        const bool isKnown = known.contains(group.id);
+        if (!isKnown && (hasTimedOut || !hasCoordinator(offsetsTopic, group.id)))
             continue;
-        const auto offsets = groupOffsets(context, group.id, group.type.toLower() == u"share");
+        const auto offsets =
+            isKnown ? known.value(group.id) : groupOffsets(context, group.id, group.type.toLower() == u"share");
         if (!offsets && (offsets.error().code == ErrorCode::TimedOut || offsets.error().code == ErrorCode::Unreachable))
-            break; // A warning is not worth one timeout for each group.
+            hasTimedOut = true;
         for (const auto& offset : offsets.value_or(QList<client::CommittedOffset>())) {
             QStringList& names = readers[offset.partition.topic];
             if (offset.offset >= 0 && names.size() < kReadersMax && !names.contains(group.id))
