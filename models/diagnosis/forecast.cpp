@@ -3,6 +3,7 @@
 
 #include "models/client/admin_types.h"
 #include "models/diagnosis/text.h"
+#include "models/topics/cleanup_settings.h"
 
 #include <cmath>
 
@@ -51,19 +52,24 @@ std::optional<qint64> expiryMs(const History& history, const PartitionHistory& p
         const qint64 ms = room > 0 ? durationMs(room, perSecond) : 0;
         earliestMs = earliestMs < 0 ? ms : std::min(earliestMs, ms);
     };
-    if (retention.ms >= 0) {
+    topics::CleanupSettings settings;
+    settings.retentionMs = retention.ms;
+    settings.retentionBytes = retention.bytes;
+    if (deletesByAge(settings)) {
         if (partition.unreadSinceMs == 0)
             return std::nullopt;
         // Retention goes by timestamps, so messages that arrive with old ones expire sooner.
         const qint64 datedMs = partition.unreadTimestampMs > 0
                                    ? std::min(partition.unreadTimestampMs, partition.unreadSinceMs)
                                    : partition.unreadSinceMs;
-        consider(static_cast<double>(retention.ms - (history.nowMs - datedMs)) / 1000, unread);
+        const qint64 lastKeptMs = expiresAtMs(settings, datedMs) - 1;
+        consider(static_cast<double>(lastKeptMs - history.nowMs) / 1000, unread);
     }
-    if (retention.bytes >= 0) {
+    if (deletesBySize(settings)) {
         if (partition.log.bytesPerOffset <= 0 || history.nowMs - partition.log.ends.firstMs() < 5000)
             return std::nullopt;
-        consider(static_cast<double>(retention.bytes) / partition.log.bytesPerOffset -
+        // The next message goes soonest if it is the last of its segment.
+        consider(static_cast<double>(deletedAtLogBytes(settings, 0)) / partition.log.bytesPerOffset -
                      static_cast<double>(partition.log.ends.last() - partition.position),
                  kRateMargin * written * unread);
     }

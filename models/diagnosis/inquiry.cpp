@@ -2,6 +2,7 @@
 
 #include "models/maintenance/transaction_report.h"
 #include "models/past/topic_log.h"
+#include "models/topics/cleanup_settings.h"
 #include "models/wire/admin_client.h"
 #include "models/wire/maintenance_client.h"
 #include "models/wire/shared_connections.h"
@@ -23,10 +24,9 @@ QHash<QString, Retention> askRetention(wire::AdminClient& admin, const QStringLi
                 values.insert(entry.name, *entry.value);
         if (!values.contains(names[0]) || !values.contains(names[1]))
             continue;
-        found.insert(topic,
-                     values[names[0]].contains(u"delete")
-                         ? Retention{true, values[names[1]].toLongLong(), values.value(names[2], u"-1"_s).toLongLong()}
-                         : Retention{.isKnown = true});
+        const auto settings = topics::CleanupSettings::of(values);
+        found.insert(topic, {true, deletesByAge(settings) ? settings.retentionMs : -1,
+                             deletesBySize(settings) ? settings.retentionBytes : -1});
     }
     return found;
 }
