@@ -434,7 +434,7 @@ Result<operations::Plan> AlterConfig::plan(operations::Context& context) const {
                              transition.wasSet ? entry->value.value_or(QString()) : QString()});
     }
     if (resource.kind == ResourceKind::Topic)
-        TRY(refuseConflicts(what, before, after));
+        TRY(checkTopicSettings(context, what, before, after));
     decided.shortenedTopics = describeCleanup(context, resource, before, after, plan);
     if (undoable) {
         plan.undo = undo;

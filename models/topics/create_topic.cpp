@@ -155,7 +155,7 @@ Result<operations::Plan> CreateTopic::plan(operations::Context& context) const {
     ChangedSettings own;
     for (const auto& [setting, value] : decided.configs.asKeyValueRange())
         own.insert(setting, value);
-    TRY(refuseConflicts(what, {}, own));
+    TRY(checkNewTopicSettings(context, what, own));
     if (decided.replicationFactor > metadata.brokers.size())
         return fail(ErrorCode::Invalid, what,
                     Text::tr("%1 replicas need %1 brokers, but the cluster has only %2 running")

@@ -1,8 +1,12 @@
 #include "models/topics/setting_conflicts.h"
 
 #include "embedded-broker/settings/rules.h"
+#include "models/changes/cluster_reads.h"
+#include "models/client/config_scope.h"
 #include "models/topics/setting_guide.h"
 #include "models/topics/text.h"
+#include "models/wire/admin_client.h"
+#include "models/wire/maintenance_client.h"
 
 using namespace Qt::StringLiterals;
 
@@ -65,6 +69,33 @@ QString tierConflict(const SettingValues& before, const SettingValues& after, co
     return {};
 }
 
+/// Whether the brokers are known to be of Kafka 4.1 or later, which refuses small segments.
+bool refusesSmallSegments(operations::Context& context) {
+    constexpr int kFirstLevelOfKafka41 = 26;
+    return context.once(u"topics/refuses-small-segments"_s, [&context] {
+        const auto admin = context.backend<wire::AdminClient>();
+        const auto metadata = changes::metadataOf(context);
+        if (!admin || !metadata)
+            return false;
+        const auto all = (*admin)->maintenance().features(metadata->brokers);
+        return std::ranges::any_of(all, [](const auto& features) {
+            return features && features->value(u"metadata.version"_s).finalized >= kFirstLevelOfKafka41;
+        });
+    });
+}
+
+/// The compaction lags that a new topic inherits. They are missing if no broker reports them.
+SettingValues inheritedLags(operations::Context& context) {
+    return context.once(u"topics/inherited-lags"_s, [&context] {
+        SettingValues lags;
+        const auto entries = changes::settingsOf(context, client::allBrokers());
+        for (const auto& entry : entries.value_or(QList<client::ConfigEntry>()))
+            if (entry.value && entry.name.startsWith(u"log.cleaner.") && entry.name.endsWith(u".compaction.lag.ms"))
+                lags.insert(entry.name.section(u'.', 2), *entry.value);
+        return lags;
+    });
+}
+
 } // namespace
 
 QString conflictOf(const SettingValues& before, const ChangedSettings& changed) {
@@ -80,6 +111,23 @@ Result<void> refuseConflicts(const QString& what, const SettingValues& before, c
     if (const QString conflict = conflictOf(before, changed); !conflict.isEmpty())
         return fail(ErrorCode::Invalid, what, conflict);
     return {};
+}
+
+Result<void> checkTopicSettings(operations::Context& context, const QString& what, const SettingValues& before,
+                                const ChangedSettings& changed) {
+    constexpr qint64 kSegmentBytesMin = 1 << 20;
+    const QString name = u"segment.bytes"_s;
+    if (const auto bytes = changed.value(name);
+        bytes && bytes->toLongLong() < kSegmentBytesMin && refusesSmallSegments(context))
+        return fail(
+            ErrorCode::Invalid, what,
+            Text::tr("%1 must be at least %2").arg(name, settingShown(name, QString::number(kSegmentBytesMin))));
+    return refuseConflicts(what, before, changed);
+}
+
+Result<void> checkNewTopicSettings(operations::Context& context, const QString& what, const ChangedSettings& own) {
+    const bool setsOneLag = own.contains(u"min.compaction.lag.ms"_s) != own.contains(u"max.compaction.lag.ms"_s);
+    return checkTopicSettings(context, what, setsOneLag ? inheritedLags(context) : SettingValues(), own);
 }
 
 } // namespace models::topics

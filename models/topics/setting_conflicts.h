@@ -1,5 +1,5 @@
 #pragma once
-// The settings of a topic that are valid one by one, but that Kafka refuses together. Pure.
+// The settings of a topic that are valid one by one, but that Kafka refuses together, or in some versions.
 
 #include "models/topics/cleanup_effects.h"
 
@@ -10,5 +10,13 @@ namespace models::topics {
 QString conflictOf(const SettingValues& before, const ChangedSettings& changed);
 /// The same as an error about `what`.
 Result<void> refuseConflicts(const QString& what, const SettingValues& before, const ChangedSettings& changed);
+
+// These may ask the brokers, and block.
+
+/// Also refuses a value that only older brokers take.
+Result<void> checkTopicSettings(operations::Context& context, const QString& what, const SettingValues& before,
+                                const ChangedSettings& changed);
+/// The same for a new topic, which inherits the brokers' defaults.
+Result<void> checkNewTopicSettings(operations::Context& context, const QString& what, const ChangedSettings& own);
 
 } // namespace models::topics

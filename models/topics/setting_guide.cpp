@@ -174,7 +174,7 @@ QString outOfRange(const QString& name, const table::Setting& setting, const QSt
     };
     const auto& allowed = setting.allowed;
     const double number = value.toDouble();
-    // Before 4.0 Kafka took segments of any size, and clusters of that age are operated here too.
+    // Before 4.1, Kafka took segments of any size. checkTopicSettings() asks the cluster for its version.
     if (name.endsWith(QLatin1String("segment.bytes")) && number >= 14 && number < allowed.min)
         return {};
     if (number < allowed.min)

@@ -163,6 +163,26 @@ private slots:
         QVERIFY(m_rig->apply(set("max.compaction.lag.ms=90d")));
     }
 
+    void aNewTopicIsHeldAgainstTheBrokersDefaults() {
+        const tests::OperationRig::Given lagging{{"name", "lagging"}, {"set", "max.compaction.lag.ms=1d"}};
+        QVERIFY(m_rig->plan(u"topic create", lagging));
+        QVERIFY(m_rig->run(u"broker set", {{"broker", "all"}, {"setting", "log.cleaner.min.compaction.lag.ms=2d"}}));
+        const auto refused = m_rig->plan(u"topic create", lagging);
+        QVERIFY(m_rig->undo());
+        QVERIFY(!refused);
+        VERIFY_SAYS({refused.error().why}, u"must not exceed");
+    }
+
+    void aSegmentSizeThatOnlyOldBrokersTakeIsRefused() {
+        const char* small = "segment.bytes=100000";
+        for (const auto& plan : {m_rig->plan(u"topic set", {{"topic", m_topic}, {"setting", small}}),
+                                 m_rig->plan(u"topic create", {{"name", "small"}, {"set", small}})}) {
+            QVERIFY(!plan);
+            VERIFY_SAYS({plan.error().why}, u"segment.bytes must be at least");
+        }
+        QVERIFY(m_rig->plan(u"topic set", {{"topic", m_topic}, {"setting", "segment.bytes=1MiB"}}));
+    }
+
     void aSizeLimitIsForEachPartition() {
         const char* limit = "retention.bytes=10GB";
         const auto creation = m_rig->plan(u"topic create", {{"name", "wide"}, {"partitions", "12"}, {"set", limit}});
