@@ -247,6 +247,18 @@ private slots:
         QCOMPARE(found(u"hunter"_s), 0);
     }
 
+    void aPatternTakesOnlyTheConnectorsThatItMatches() {
+        for (const auto& name : {u"test-1"_s, u"test-2"_s, u"my-test-3"_s, u"odd-?"_s, u"odd-1"_s})
+            m_worker.addSink(name, u"orders"_s);
+        VERIFY_EXIT(samsa(u"connector pause test-* odd-? -c dev --yes"_s), 0);
+        for (const auto& name : {u"test-1"_s, u"test-2"_s, u"odd-?"_s})
+            QCOMPARE(m_worker.state(name), u"PAUSED");
+        for (const auto& name : {u"my-test-3"_s, u"odd-1"_s})
+            QCOMPARE(m_worker.state(name), u"RUNNING");
+        QVERIFY(samsa(u"connector resume test-* none-* -c dev --yes"_s).code != 0);
+        QCOMPARE(m_worker.state(u"test-1"_s), u"PAUSED");
+    }
+
     void connectWorksWhileKafkaIsDown() {
         m_worker.addSink(u"archive"_s, u"orders"_s);
         VERIFY_EXIT(samsa(u"cluster down dev"_s), 0);

@@ -140,6 +140,23 @@ private slots:
                  u"under-min-isr: broker 9 is down|under-replicated: broker 3 is up but has fallen behind"_s);
         QCOMPARE(listed("offline"), u"offline: broker 9 is down"_s);
     }
+    void aPatternNeverStandsForAllTopics() {
+        for (auto& topic : m_rig->state.metadata.topics)
+            topic.partitions[0].leader = 2;
+        const auto listed = ask("partition list", {{"topic", "o*"}}).value(u"partitions").toArray();
+        QCOMPARE(listed.size(), 1);
+        const auto movesOnlyOrders = [](const operations::Plan& plan) {
+            const QString commands = plan.change->commands().first().join(u' ');
+            return commands.contains(u"orders") && !commands.contains(u"big");
+        };
+        QVERIFY(movesOnlyOrders(m_rig->plan("partition elect", {{"topic", "o*"}}).value()));
+        QVERIFY(movesOnlyOrders(m_rig->plan("partition set-replicas", {{"topic", "o*"}, {"replicas", "3"}}).value()));
+        // Without topics, each of these commands takes the whole cluster.
+        QVERIFY(m_rig->query("partition list", {{"topic", "x*"}}).error().code == ErrorCode::NotFound);
+        for (const char* id : {"partition elect", "partition balance"})
+            QVERIFY(m_rig->plan(id, {{"topic", "x*"}}).error().code == ErrorCode::NotFound);
+        QVERIFY(m_rig->plan("broker drain", {{"broker", "1"}, {"topic", "x*"}}).error().code == ErrorCode::NotFound);
+    }
     void aPreferredElectionIsSafe() {
         m_rig->production = true;
         m_rig->state.metadata.topics[1].partitions = {{0, 2, {1, 2}, {1, 2}}, {1, -1, {9, 3}, {9}}};
