@@ -552,9 +552,9 @@ void declareKeepCopy(operations::Registry& registry) {
 }
 
 void addKeepCopyOption(operations::Operation& operation) {
-    static const QStringList kDeleting{u"topic delete"_s, u"topic purge"_s, u"topic set"_s,
-                                       u"topic unset"_s,  u"broker set"_s,  u"broker unset"_s,
-                                       u"state apply"_s,  u"state undo"_s,  u"application reset"_s};
+    static const QStringList kDeleting{u"topic delete"_s,      u"topic purge"_s,  u"topic set"_s,   u"topic unset"_s,
+                                       u"broker set"_s,        u"broker unset"_s, u"state apply"_s, u"state undo"_s,
+                                       u"application reset"_s, u"finding fix"_s};
     if (!kDeleting.contains(operation.id))
         return;
     operation.parameters += copyParameters();

@@ -33,6 +33,7 @@ struct Batch {
     QList<Plan> plans = {}; ///< One for each change, once the batch is planned.
     std::shared_ptr<const BulkRunner> runner = {};
     QStringList command = {};
+    QList<operations::Harm> harms = {}; ///< Those of the batch as a whole.
 
     static ChangeType type() { return {{{u"Together"_s, Text::tr("Several changes")}}, {}}; }
     [[nodiscard]] ChangeType combinedType() const;
@@ -309,7 +310,7 @@ Result<QList<Plan>> neededPlans(const Batch& batch, Context& context) {
 Result<Plan> Batch::plan(Context& context) const {
     if (changes.isEmpty())
         return fail(ErrorCode::Invalid, {}, Text::tr("there is nothing to change"));
-    Batch planned{{}, TRY(neededPlans(*this, context)), runner, command};
+    Batch planned{{}, TRY(neededPlans(*this, context)), runner, command, harms};
     Plan batch;
     QStringList targets;
     QStringList subjects;
@@ -338,6 +339,9 @@ Result<Plan> Batch::plan(Context& context) const {
     addWords(batch, all);
     addState(batch, all);
     addUndo(batch, all, runner);
+    if (all.size() == 1 && !harms.isEmpty()) // The batch only carries the harm, so the change keeps its own words.
+        batch = all.first();
+    batch.harms += harms;
     batch.change = planned;
     return batch;
 }
@@ -421,6 +425,16 @@ Result<Change> readBulkBatch(const QJsonObject& json, const operations::Registry
 
 Change makeBatch(const QList<Change>& changes) {
     return changes.size() == 1 ? changes.first() : Change(Batch{changes});
+}
+
+Change makeHarmfulBatch(const QList<Change>& changes, const operations::Harm& harm) {
+    return Batch{.changes = changes, .harms = {harm}};
+}
+
+Change withParts(const Change& change, const QList<Change>& parts) {
+    const auto* batch = change.as<Batch>();
+    return batch != nullptr && !batch->harms.isEmpty() ? Change(Batch{.changes = parts, .harms = batch->harms})
+                                                       : makeBatch(parts);
 }
 
 QList<Change> partsOf(const Change& change) {

@@ -1,7 +1,9 @@
-// Compacted topics whose old values stay for ever, or for so long that it comes to the same. It goes by settings and
-// sizes alone, so it does not know how many old values there are.
+// Compacted topics whose old values stay for ever, or for so long that it comes to the same. It reads no
+// messages, so it does not know how many old values there are.
 #include "models/base/names.h"
 #include "models/changes/batch_change.h"
+#include "models/maintenance/abort_hanging_transaction.h"
+#include "models/operations/harm.h"
 #include "models/review/text.h"
 #include "models/review/topic_storage.h"
 #include "models/topics/alter_config.h"
@@ -21,10 +23,6 @@ constexpr double kUnreachableDirtyRatio = 0.95;
 struct CompactedTopic : StoredTopic {
     const Settings* reported = nullptr;
     bool fillsSegments = false; ///< Some partition fills a segment within the longest wait, or may do so.
-
-    [[nodiscard]] bool hasSize() const {
-        return std::ranges::none_of(logs, [](const auto& log) { return log.second.bytes < 0; });
-    }
 };
 
 /// A burst of writes counts as a day's.
@@ -121,9 +119,12 @@ Finding obstacleFinding(const CleaningObstacle& obstacle, const QList<CompactedT
     QList<operations::Change> fixes;
     for (const auto& topic : all)
         fixes.append(withoutCleaningObstacles(topic, obstacles));
-    finding.fix = {Text::tr("Set %1 to Kafka's default, %2. Compaction then removes old values for good.")
+    finding.fix = {Text::tr("Set %1 to Kafka's default, %2.")
                        .arg(obstacle.setting, topics::settingShown(obstacle.setting, obstacle.remedy)),
-                   Text::tr("Change settings"), changes::makeBatch(fixes)};
+                   Text::tr("Change settings"),
+                   changes::makeHarmfulBatch(fixes, {operations::HarmKind::DataLoss,
+                                                     Text::tr("Compaction will remove old values that the present "
+                                                              "settings keep, perhaps on purpose.")})};
     return finding;
 }
 
@@ -169,6 +170,32 @@ std::optional<Finding> missingCleanerFinding(const QMap<int, Settings>& brokers,
     return finding;
 }
 
+/// The log cleaner stops at the last stable offset. This is how __consumer_offsets comes to fill disks.
+std::optional<Finding> hangingTransactionFinding(const QList<client::PartitionProducer>& hanging,
+                                                 QList<CompactedTopic> all) {
+    QSet<QString> names;
+    QList<operations::Change> aborts;
+    for (const auto& producer : hanging) {
+        names.insert(producer.partition.topic);
+        aborts.append(maintenance::AbortHangingTransaction{producer});
+    }
+    all.removeIf([&names](const CompactedTopic& topic) { return !names.contains(topic.name); });
+    if (all.isEmpty())
+        return std::nullopt;
+    Finding finding = cleaningFinding(u"hanging-transaction"_s, all, {});
+    finding.severity = Severity::Moderate;
+    finding.sentence = all.size() == 1 ? Text::tr("A hanging transaction stops compaction in %1.").arg(all.first().name)
+                                       : Text::tr("Hanging transactions stop compaction in %Ln topic(s).", nullptr,
+                                                  static_cast<int>(all.size()));
+    finding.evidence.headline = Text::tr("The log cleaner never passes an open transaction, and nobody will end it.");
+    finding.fix = {Text::tr("Abort %Ln transaction(s).", nullptr, static_cast<int>(aborts.size())),
+                   Text::tr("Abort transaction"),
+                   changes::makeHarmfulBatch(aborts, {operations::HarmKind::DataLoss,
+                                                      Text::tr("An abort discards the transaction's messages, even if "
+                                                               "it was committed in other partitions.")})};
+    return finding;
+}
+
 Result<Checked> checkNeverCompacted(const Facts& facts) {
     if (!facts.topicSettings)
         return std::unexpected(facts.topicSettings.error());
@@ -176,7 +203,9 @@ Result<Checked> checkNeverCompacted(const Facts& facts) {
     Checked checked{obstacleFindings(all)};
     if (all.isEmpty())
         return checked;
-    checked.completeness = directoryCompleteness(facts);
+    checked.completeness = weakest(directoryCompleteness(facts), facts.storage.hangingCompleteness);
+    if (const auto finding = hangingTransactionFinding(facts.storage.hanging, all))
+        checked.findings.append(*finding);
     if (!facts.brokerSettings)
         checked.completeness = Certainty::atLeast(facts.brokerSettings.error().why);
     else if (const auto finding = missingCleanerFinding(*facts.brokerSettings, all))

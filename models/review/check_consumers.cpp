@@ -1,9 +1,11 @@
 // Groups that are abandoned, and groups that retention is about to overtake. No group is reported as both.
 #include "models/changes/batch_change.h"
+#include "models/changes/cluster_reads.h"
 #include "models/diagnosis/text.h"
 #include "models/groups/delete_group.h"
 #include "models/groups/reset_offsets.h"
 #include "models/operations/answer.h"
+#include "models/operations/harm.h"
 #include "models/review/checks.h"
 #include "models/review/consumer_limits.h"
 #include "models/review/text.h"
@@ -277,6 +279,17 @@ PlainRow abandonedRow(const Facts& facts, const GroupFacts& group) {
              operations::timeCell(longUnreadSinceMs(group, facts.nowMs))}};
 }
 
+/// A job that works its way through old messages looks the same between its runs, and so does a group that was reset.
+operations::Change deletionOfGroups(const QList<operations::Change>& deletions, const QStringList& mayReturn) {
+    if (mayReturn.isEmpty())
+        return changes::makeBatch(deletions);
+    return changes::makeHarmfulBatch(
+        deletions, {operations::HarmKind::Skipping,
+                    Text::tr("%1 may have committed lately. A consumer that returns would lose its place, and by "
+                             "default skip the unread messages.")
+                        .arg(changes::someOf(mayReturn))});
+}
+
 Result<Checked> checkAbandonedGroups(const Facts& facts) {
     const auto groups = TRY(facts.groups);
     Finding finding;
@@ -285,11 +298,14 @@ Result<Checked> checkAbandonedGroups(const Facts& facts) {
                                       {u"unread"_s, Text::tr("Unread"), true},
                                       {u"unreadSince"_s, Text::tr("Unread since")}};
     QList<operations::Change> deletions;
+    QStringList mayReturn;
     for (const auto& group : groups)
         if (isAbandonedGroup(facts, group)) {
             finding.subjects.append(group.listing.id);
             finding.evidence.table.rows.append(abandonedRow(facts, group));
             deletions.append(groups::DeleteGroup{group.listing.id});
+            if (!isLongInactive(group, facts.nowMs))
+                mayReturn.append(group.listing.id);
         }
     if (deletions.isEmpty())
         return Checked();
@@ -302,7 +318,8 @@ Result<Checked> checkAbandonedGroups(const Facts& facts) {
                          .arg(period);
     finding.evidence.headline = Text::tr("An abandoned group shows as lag, and makes its topics look read.");
     finding.fix = {count == 1 ? Text::tr("Delete the group.") : Text::tr("Delete the groups."),
-                   count == 1 ? Text::tr("Delete group") : Text::tr("Delete groups"), changes::makeBatch(deletions)};
+                   count == 1 ? Text::tr("Delete group") : Text::tr("Delete groups"),
+                   deletionOfGroups(deletions, mayReturn)};
     return Checked{{finding}};
 }
 

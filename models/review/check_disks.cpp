@@ -1,5 +1,6 @@
 // Disks that will fill, and topics that grow without limit.
 #include "models/changes/batch_change.h"
+#include "models/operations/harm.h"
 #include "models/review/disk_forecast.h"
 #include "models/review/text.h"
 #include "models/topics/alter_config.h"
@@ -20,6 +21,16 @@ qint64 roundedUpTo(qint64 bytes, qint64 unit) {
 
 client::ConfigChange bytesSetting(const QString& name, qint64 bytes) {
     return {client::ConfigChange::Op::Set, name, QString::number(bytes)};
+}
+
+/// Whether only retention keeps the topic from filling the brokers' disks, and people choose that retention.
+bool mayPileUp(const StoredTopic& topic) {
+    return !topic.isManaged && !topic.isTiered && !topic.cleanup.compact;
+}
+
+operations::Harm sizeLimitHarm() {
+    return {operations::HarmKind::DataLoss,
+            Text::tr("Once a partition reaches its limit, retention deletes messages that are kept now.")};
 }
 
 /// A fix, with the volumes and the growth that it leaves.
@@ -61,11 +72,12 @@ std::optional<DiskRemedy> remedyByMoving(const Facts& facts, const QList<Volume>
 }
 
 /// Keeps the topic at the size of its largest partition. Retention deletes whole segments, so they must be smaller.
-operations::Change holdAtItsSize(StoredTopic& topic) {
+/// But Kafka refuses a batch that is larger than a segment.
+operations::Change holdAtItsSize(StoredTopic& topic, qint64 batchBytesMax) {
     constexpr qint64 kSegmentsPerPartition = 8;
     auto& cleanup = topic.cleanup;
     const qint64 limit = roundedUpTo(topic.largestPartitionBytes, kMebibyte);
-    const qint64 segmentBytes = roundedUpTo(limit / kSegmentsPerPartition, kMebibyte);
+    const qint64 segmentBytes = roundedUpTo(std::max(limit / kSegmentsPerPartition, batchBytesMax), kMebibyte);
     topics::AlterConfig change{{client::ResourceKind::Topic, topic.name}, {}};
     if (cleanup.retentionBytes < 0 || limit < cleanup.retentionBytes) {
         cleanup.retentionBytes = limit;
@@ -84,9 +96,10 @@ std::optional<DiskRemedy> remedyByLimiting(const Facts& facts, QList<StoredTopic
     QList<operations::Change> limits;
     QString name;
     for (auto& topic : topics) {
-        if (!filling.topics.contains(topic.name) || topic.isManaged || !topic.cleanup.deleteOld)
+        if (!filling.topics.contains(topic.name) || !mayPileUp(topic) || !topic.cleanup.deleteOld || !topic.hasSize())
             continue;
-        if (const auto change = holdAtItsSize(topic)) {
+        const auto batchBytesMax = facts.settingsOf(topic.name)->number(u"max.message.bytes"_s);
+        if (const auto change = holdAtItsSize(topic, batchBytesMax.value_or(topic.cleanup.maxMessageBytes))) {
             limits.append(change);
             name = topic.name;
         }
@@ -100,7 +113,8 @@ std::optional<DiskRemedy> remedyByLimiting(const Facts& facts, QList<StoredTopic
             ? Text::tr("Keep %1 at its present size, so that new messages push out the oldest.").arg(name)
             : Text::tr("Keep %Ln topic(s) at their present size, so that new messages push out the oldest.", nullptr,
                        static_cast<int>(limits.size()));
-    return DiskRemedy{{sentence, Text::tr("Limit the size"), changes::makeBatch(limits)}, volumes, growths};
+    return DiskRemedy{
+        {sentence, Text::tr("Limit the size"), changes::makeHarmfulBatch(limits, sizeLimitHarm())}, volumes, growths};
 }
 
 PlainTable growthColumns(const QString& title) {
@@ -178,8 +192,12 @@ Result<Checked> checkFillingDisks(const Facts& facts) {
     const auto topics = storedTopics(facts);
     const auto growths = growthsOf(facts, topics);
     const auto filling = fillingDisks(volumes, growths);
+    Certainty completeness = directoryCompleteness(facts);
+    for (const auto& topic : topics)
+        if (completeness.isExact())
+            completeness = growthCompleteness(facts, topic);
     if (filling.volumes.isEmpty())
-        return Checked{{}, directoryCompleteness(facts)};
+        return Checked{{}, completeness};
 
     const auto& first = filling.volumes.first();
     const auto past = pastOf(first, facts);
@@ -203,13 +221,13 @@ Result<Checked> checkFillingDisks(const Facts& facts) {
         forecast.afterFix = expectedShares(*fixed, remedy->growths, facts.nowMs, filling.days);
     }
     finding.evidence.forecast = forecast;
-    return Checked{{finding}, directoryCompleteness(facts)};
+    return Checked{{finding}, completeness};
 }
 
 bool keepsEverything(const StoredTopic& topic) {
     constexpr qint64 kForEverMs = kStorageDayMs * 365 * 50;
     const auto& cleanup = topic.cleanup;
-    if (topic.isManaged || topic.isTiered || cleanup.compact)
+    if (!mayPileUp(topic))
         return false;
     return !cleanup.hasRetentionLimit() || (cleanup.retentionBytes < 0 && cleanup.retentionMs >= kForEverMs);
 }
@@ -235,44 +253,86 @@ double dailyGainOnAllReplicas(const Facts& facts, const StoredTopic& topic) {
     return gain;
 }
 
-Result<Checked> checkUnlimitedGrowth(const Facts& facts) {
-    if (!facts.topicSettings)
-        return std::unexpected(facts.topicSettings.error());
-    const auto topics = storedTopics(facts);
-    const bool hasSizes = facts.directories.has_value();
-    // The finding about a disk already names the topics that fill it.
-    const auto filling = hasSizes ? fillingDisks(volumesOf(facts), growthsOf(facts, topics)) : FillingDisks();
-    Finding finding{.severity = Severity::Moderate,
-                    .evidence = {Text::tr("Neither retention nor compaction removes any message."),
-                                 growthColumns(Text::tr("Topic"))}};
+/// Retention by time stops at the first segment that is not old enough, and never looks behind it.
+bool waitsForFutureMessage(const Facts& facts, const StoredTopic& topic) {
+    const auto isFarAhead = [&facts](const auto& each) {
+        return each.second.newestMs > facts.nowMs + kForecastDays * kStorageDayMs;
+    };
+    return mayPileUp(topic) && !keepsEverything(topic) && !deletesBySize(topic.cleanup) &&
+           std::ranges::any_of(topic.logs, isFarAhead);
+}
+
+topics::AlterConfig limitAboveItsSize(const StoredTopic& topic) {
+    topics::AlterConfig limit{
+        {client::ResourceKind::Topic, topic.name},
+        {bytesSetting(u"retention.bytes"_s, roundedUpTo(2 * topic.largestPartitionBytes, kGibibyte))}};
+    if (!topic.cleanup.deleteOld)
+        limit.changes.append({client::ConfigChange::Op::Set, u"cleanup.policy"_s, u"delete"_s});
+    return limit;
+}
+
+/// The caller adds the sentence and the headline.
+Finding growthFinding(const Facts& facts, const QList<StoredTopic>& growing) {
+    Finding finding{.severity = Severity::Moderate, .evidence = {.table = growthColumns(Text::tr("Topic"))}};
     QList<operations::Change> limits;
-    for (const auto& topic : topics) {
-        if (!keepsEverything(topic) || filling.topics.contains(topic.name) || !keepsGrowing(facts, topic))
-            continue;
+    for (const auto& topic : growing) {
+        const bool hasGain = topic.hasSize() && growthCompleteness(facts, topic).isExact();
         finding.subjects.append(topic.name);
         finding.evidence.table.rows.append(
             {topic.name,
              {{topic.name},
-              bytesCell(hasSizes ? topic.bytes : -1),
-              hasSizes ? gainCell(dailyGainOnAllReplicas(facts, topic)) : bytesCell(-1)}});
-        topics::AlterConfig limit{
-            {client::ResourceKind::Topic, topic.name},
-            {bytesSetting(u"retention.bytes"_s, roundedUpTo(2 * topic.largestPartitionBytes, kGibibyte))}};
-        if (!topic.cleanup.deleteOld)
-            limit.changes.append({client::ConfigChange::Op::Set, u"cleanup.policy"_s, u"delete"_s});
-        limits.append(limit);
+              bytesCell(topic.hasSize() ? topic.bytes : -1),
+              hasGain ? gainCell(dailyGainOnAllReplicas(facts, topic)) : bytesCell(-1)}});
+        limits.append(limitAboveItsSize(topic));
     }
-    if (limits.isEmpty())
-        return Checked();
-    finding.sentence = limits.size() == 1
-                           ? Text::tr("%1 grows without limit.").arg(finding.subjects.first())
-                           : Text::tr("%Ln topic(s) grow without limit.", nullptr, static_cast<int>(limits.size()));
-    if (hasSizes)
+    if (facts.directories && std::ranges::all_of(growing, &StoredTopic::hasSize))
         finding.fix = {Text::tr("Limit each partition to at least twice its present size. Nothing is deleted now."),
-                       Text::tr("Set a limit"), changes::makeBatch(limits)};
+                       Text::tr("Set a limit"), changes::makeHarmfulBatch(limits, sizeLimitHarm())};
     else
-        finding.fix = {Text::tr("Set retention.ms or retention.bytes.")};
-    return Checked{{finding}};
+        finding.fix = {Text::tr("Set retention.bytes.")};
+    return finding;
+}
+
+Finding unlimitedFinding(const Facts& facts, const QList<StoredTopic>& growing) {
+    Finding finding = growthFinding(facts, growing);
+    finding.sentence = growing.size() == 1
+                           ? Text::tr("%1 grows without limit.").arg(growing.first().name)
+                           : Text::tr("%Ln topic(s) grow without limit.", nullptr, static_cast<int>(growing.size()));
+    finding.evidence.headline = Text::tr("Neither retention nor compaction removes any message.");
+    return finding;
+}
+
+Finding futureTimestampFinding(const Facts& facts, const QList<StoredTopic>& growing) {
+    Finding finding = growthFinding(facts, growing);
+    finding.key = u"future-timestamp"_s;
+    finding.sentence = growing.size() == 1
+                           ? Text::tr("A timestamp in the future stops retention in %1.").arg(growing.first().name)
+                           : Text::tr("Timestamps in the future stop retention in %Ln topic(s).", nullptr,
+                                      static_cast<int>(growing.size()));
+    finding.evidence.headline = Text::tr("retention.ms deletes neither such a message nor any that follows it.");
+    return finding;
+}
+
+Result<Checked> checkUnlimitedGrowth(const Facts& facts) {
+    if (!facts.topicSettings)
+        return std::unexpected(facts.topicSettings.error());
+    const auto topics = storedTopics(facts);
+    // The finding about a disk already names the topics that fill it.
+    const auto filling = facts.directories ? fillingDisks(volumesOf(facts), growthsOf(facts, topics)) : FillingDisks();
+    QList<StoredTopic> unlimited;
+    QList<StoredTopic> waiting;
+    for (const auto& topic : topics) {
+        if (waitsForFutureMessage(facts, topic))
+            waiting.append(topic);
+        else if (keepsEverything(topic) && !filling.topics.contains(topic.name) && keepsGrowing(facts, topic))
+            unlimited.append(topic);
+    }
+    Checked checked;
+    if (!unlimited.isEmpty())
+        checked.findings.append(unlimitedFinding(facts, unlimited));
+    if (!waiting.isEmpty())
+        checked.findings.append(futureTimestampFinding(facts, waiting));
+    return checked;
 }
 
 } // namespace

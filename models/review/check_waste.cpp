@@ -1,6 +1,7 @@
 // Topics that are neither written nor read, and topics that compression would shrink.
 #include "models/base/failure_names.h"
 #include "models/changes/batch_change.h"
+#include "models/operations/harm.h"
 #include "models/review/text.h"
 #include "models/review/topic_storage.h"
 #include "models/topics/alter_config.h"
@@ -17,7 +18,23 @@ bool mayRest(const StoredTopic& topic) {
     return topic.isManaged || topic.cleanup.compact || isNamedForDeadLetters(topic.name);
 }
 
-/// Fills in the sentence, the headline and the fix, once the subjects are known.
+topics::DeleteTopic deletionWhileIdle(const StoredTopic& topic) {
+    qint64 ends = 0;
+    for (const auto& [partition, log] : topic.logs)
+        ends += log.end;
+    return {topic.name, ends};
+}
+
+Fix idleTopicsFix(const QList<operations::Change>& deletions) {
+    const auto count = static_cast<int>(deletions.size());
+    return {Text::tr("Delete %Ln topic(s), unless a consumer without a group needs the messages.", nullptr, count),
+            count == 1 ? Text::tr("Delete topic") : Text::tr("Delete topics"),
+            changes::makeHarmfulBatch(deletions, {operations::HarmKind::DataLoss,
+                                                  Text::tr("An idle topic may be an archive, or have a consumer "
+                                                           "without a group. Kafka tells about neither.")})};
+}
+
+/// Fills in the sentence and the headline, once the subjects are known.
 void wordIdleTopics(Finding& finding, int days, const QString& size) {
     const auto count = static_cast<int>(finding.subjects.size());
     finding.doubted = count == 1 ? Text::tr("no group reads it") : Text::tr("no group reads them");
@@ -27,12 +44,6 @@ void wordIdleTopics(Finding& finding, int days, const QString& size) {
                            : Text::tr("%Ln topic(s) (%1) have had no message for %2 days, and %3.", nullptr, count)
                                  .arg(size, format::count(days), finding.doubted);
     finding.evidence.headline = Text::tr("Deleting would free %1 on all replicas.").arg(size);
-    QList<operations::Change> deletions;
-    for (const auto& name : std::as_const(finding.subjects))
-        deletions.append(topics::DeleteTopic{name});
-    finding.fix = {
-        Text::tr("Delete %Ln topic(s), unless a consumer without a group needs the messages.", nullptr, count),
-        count == 1 ? Text::tr("Delete topic") : Text::tr("Delete topics"), changes::makeBatch(deletions)};
 }
 
 Result<Checked> checkIdleTopics(const Facts& facts) {
@@ -45,6 +56,7 @@ Result<Checked> checkIdleTopics(const Facts& facts) {
                                             {u"idle"_s, Text::tr("Last write"), true},
                                             {u"bytes"_s, Text::tr("All replicas"), true}}}}};
     Checked checked;
+    QList<operations::Change> deletions;
     qint64 bytes = 0;
     qint64 newestMs = 0;
     for (const auto& topic : storedTopics(facts)) {
@@ -62,6 +74,7 @@ Result<Checked> checkIdleTopics(const Facts& facts) {
                                             {{topic.name},
                                              {format::age(ageMs), static_cast<double>(ageMs)},
                                              bytesCell(facts.directories ? topic.bytes : -1)}});
+        deletions.append(deletionWhileIdle(topic));
         bytes += topic.bytes;
         newestMs = std::max(newestMs, topic.lastWriteMs.value);
     }
@@ -69,6 +82,7 @@ Result<Checked> checkIdleTopics(const Facts& facts) {
         return checked;
     wordIdleTopics(finding, static_cast<int>((facts.nowMs - newestMs) / kStorageDayMs),
                    facts.directories ? format::bytes(bytes) : Text::tr("an unknown size"));
+    finding.fix = idleTopicsFix(deletions);
     checked.findings.append(finding);
     return checked;
 }

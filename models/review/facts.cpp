@@ -56,6 +56,7 @@ QStringList topicSettingNames() {
             u"local.retention.bytes"_s,
             u"local.retention.ms"_s,
             u"max.compaction.lag.ms"_s,
+            u"max.message.bytes"_s,
             u"message.timestamp.type"_s,
             u"min.cleanable.dirty.ratio"_s,
             u"min.compaction.lag.ms"_s,

@@ -1,5 +1,8 @@
 #include "models/review/read_storage.h"
 
+#include "models/maintenance/transaction_report.h"
+#include "models/review/read_facts.h"
+#include "models/review/text.h"
 #include "models/review/topic_storage.h"
 #include "models/series/history.h"
 #include "models/topics/topic_samples.h"
@@ -26,6 +29,38 @@ void readPastEnds(wire::AdminClient& admin, const Facts& facts, const QList<Stor
         if (!answer.error)
             storage.pastEnds[answer.partition].insert(days, answer.offset < 0 ? facts.logs.value(answer.partition).end
                                                                               : answer.offset);
+}
+
+/// The compacted partitions in which a transaction that began before their ends were read is still open.
+Result<QSet<client::TopicPartition>> readUnstablePartitions(wire::AdminClient& admin, const Facts& facts,
+                                                            const QList<StoredTopic>& topics) {
+    QList<client::OffsetQuery> queries;
+    for (const auto& topic : topics)
+        for (const auto& [partition, log] : topic.logs)
+            if (topic.cleanup.compact && log.end > log.start)
+                queries.append({partition, client::OffsetAt::Latest});
+    QSet<client::TopicPartition> unstable;
+    if (queries.isEmpty())
+        return unstable;
+    for (const auto& stable : TRY(admin.offsets(queries, true)))
+        if (stable.error || stable.offset < facts.logs.value(stable.partition).end)
+            unstable.insert(stable.partition);
+    return unstable;
+}
+
+void readHangingTransactions(wire::AdminClient& admin, const Facts& facts, const QList<StoredTopic>& topics,
+                             StorageFacts& storage) {
+    maintenance::TransactionReport report;
+    if (const auto unstable = readUnstablePartitions(admin, facts, topics); !unstable)
+        report.missing = unstable.error();
+    else if (!unstable->isEmpty())
+        report = maintenance::reportTransactions(admin.maintenance(), facts.metadata, *unstable);
+    for (const auto& stray : std::as_const(report.strays))
+        if (stray.hanging)
+            storage.hanging.append(stray.producer);
+    if (report.missing)
+        storage.hangingCompleteness =
+            Certainty::atLeast(unreadable(*report.missing, Text::tr("the open transactions")).error().why);
 }
 
 QMap<int, QMap<qint64, double>> readMeasuredBytes(operations::Context& context, const Facts& facts) {
@@ -67,9 +102,11 @@ QHash<QString, Result<wire::BatchSample>> readCompressionSamples(operations::Con
 StorageFacts readStorageFacts(operations::Context& context, const Facts& facts) {
     const auto topics = storedTopics(facts);
     StorageFacts storage;
-    if (const auto admin = context.backend<wire::AdminClient>())
+    if (const auto admin = context.backend<wire::AdminClient>()) {
         for (const int days : kPastDays)
             readPastEnds(**admin, facts, topics, days, storage);
+        readHangingTransactions(**admin, facts, topics, storage);
+    }
     storage.measuredBytes = readMeasuredBytes(context, facts);
     storage.samples = readCompressionSamples(context, facts, topics);
     return storage;

@@ -77,7 +77,7 @@ void spareAccepted(Finding& finding, const Acceptance& acceptance) {
     if (spared.isEmpty() || steps.isEmpty())
         return;
     spared.removeDuplicates();
-    finding.fix.change = changes::makeBatch(steps);
+    finding.fix.change = changes::withParts(finding.fix.change, steps);
     finding.fix.sentence =
         Text::tr("%1 This leaves out what you accepted: %2.").arg(finding.fix.sentence, changes::someOf(spared));
 }

@@ -1,6 +1,8 @@
 #pragma once
 // The facts that only the checks of disks and waste need.
 
+#include "models/base/certainty.h"
+#include "models/client/admin_types.h"
 #include "models/wire/batch_sample.h"
 
 #include <QMap>
@@ -15,6 +17,9 @@ struct StorageFacts {
     QMap<int, QMap<qint64, double>> measuredBytes = {};
     /// By topic, for compressionCandidates(). A sample holds no message.
     QHash<QString, Result<wire::BatchSample>> samples = {};
+    /// The producers whose transactions hang in compacted topics.
+    QList<client::PartitionProducer> hanging = {};
+    Certainty hangingCompleteness = {};
 };
 
 } // namespace models::review

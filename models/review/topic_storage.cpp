@@ -30,6 +30,10 @@ topics::CleanupSettings storedCleanupOf(const Settings& settings) {
 
 } // namespace
 
+bool StoredTopic::hasSize() const {
+    return std::ranges::none_of(logs, [](const auto& log) { return log.second.bytes < 0; });
+}
+
 bool StoredTopic::isIdle(qint64 nowMs) const {
     return lastWriteMs.certainty.isExact() && lastWriteMs.value > 0 &&
            nowMs - lastWriteMs.value >= kIdleDays * kStorageDayMs;
@@ -62,7 +66,7 @@ QList<StoredTopic> storedTopics(const Facts& facts) {
 
 QList<StoredTopic> compressionCandidates(const Facts& facts, const QList<StoredTopic>& topics) {
     constexpr qsizetype kSampledMax = 50;
-    constexpr qint64 kBytesMin = 2'000'000;
+    constexpr qint64 kBytesMin = 10'000'000;
     constexpr qint64 kPartsOfCluster = 1000; // A topic that is smaller than one such part does not matter.
     qint64 clusterBytes = 0;
     for (const auto& topic : topics)
@@ -107,7 +111,8 @@ double bytesPerDayOf(const Facts& facts, const client::TopicPartition& partition
     constexpr double kBurstDays = 1.0 / 24;
     constexpr double kSurge = 1.5; // A working day has less than this times the mean of its week.
     const auto log = facts.logs.value(partition);
-    if (log.newestMs >= 0 && facts.nowMs - log.newestMs > kQuietMs)
+    if ((log.newestMs >= 0 && facts.nowMs - log.newestMs > kQuietMs) ||
+        !topics::whyNoTimeOfWrite(log.newestMs, facts.nowMs).isEmpty())
         return 0;
     const double ageDays = static_cast<double>(facts.nowMs - log.oldestMs) / kStorageDayMs;
     // Less than an hour of messages may be one import, so it counts as the writes of a whole day.
@@ -115,6 +120,13 @@ double bytesPerDayOf(const Facts& facts, const client::TopicPartition& partition
     const double mean = bytesWrittenIn(facts, partition, kGrowthDays) / days;
     const double lastDay = bytesWrittenIn(facts, partition, 1);
     return lastDay > kSurge * mean ? lastDay : mean;
+}
+
+Certainty growthCompleteness(const Facts& facts, const StoredTopic& topic) {
+    for (const auto& [partition, log] : topic.logs)
+        if (const QString why = topics::whyNoTimeOfWrite(log.newestMs, facts.nowMs); !why.isEmpty())
+            return Certainty::atLeast(Text::tr("in %1, %2").arg(topic.name, why));
+    return {};
 }
 
 Certainty directoryCompleteness(const Facts& facts) {

@@ -28,6 +28,8 @@ struct StoredTopic {
     qint64 largestPartitionBytes = 0;
     Figure lastWriteMs = {};
 
+    /// Whether the size of each partition was reported.
+    [[nodiscard]] bool hasSize() const;
     [[nodiscard]] bool isIdle(qint64 nowMs) const;
 };
 
@@ -40,8 +42,11 @@ QList<StoredTopic> compressionCandidates(const Facts& facts, const QList<StoredT
 qint64 offsetsWrittenIn(const Facts& facts, const client::TopicPartition& partition, int days);
 /// Their share of the size of one replica.
 double bytesWrittenIn(const Facts& facts, const client::TopicPartition& partition, int days);
-/// The bytes that one replica is expected to receive each day. It is 0 after two days without a write.
+/// The bytes that one replica is expected to receive each day. It is 0 after two days without a write, and where
+/// growthCompleteness() doubts the timestamps.
 double bytesPerDayOf(const Facts& facts, const client::TopicPartition& partition);
+/// AtLeast if the timestamps of a partition cannot tell how fast it grows.
+Certainty growthCompleteness(const Facts& facts, const StoredTopic& topic);
 
 /// AtLeast if a broker did not report its log directories.
 Certainty directoryCompleteness(const Facts& facts);

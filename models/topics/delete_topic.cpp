@@ -103,6 +103,20 @@ void warnOfWriters(operations::Context& context, const QString& topic, const Top
     plan.affected.append(producers);
 }
 
+Result<void> checkStillIdle(const QString& what, qint64 idleEnds, const TopicContents& contents, bool hasReaders) {
+    if (!contents.messages().certainty.isExact())
+        return fail(ErrorCode::Refused, what,
+                    Text::tr("it may no longer be idle, because %1").arg(contents.messages().certainty.reason));
+    qint64 ends = 0;
+    for (const auto& partition : contents.partitions)
+        ends += partition.end;
+    if (ends != idleEnds)
+        return fail(ErrorCode::Refused, what, Text::tr("it has been written since it was found to be idle"));
+    if (hasReaders)
+        return fail(ErrorCode::Refused, what, Text::tr("a group has begun to read it since it was found to be idle"));
+    return {};
+}
+
 } // namespace
 
 operations::ChangeType DeleteTopic::type() {
@@ -142,6 +156,8 @@ Result<operations::Plan> DeleteTopic::plan(operations::Context& context) const {
             ->of(context, state);
     describeDeletedMessages(topic, contents, plan);
     warnOfReaders(context, topic, plan);
+    if (idleEnds)
+        TRY(checkStillIdle(Text::tr("delete topic %1").arg(topic), *idleEnds, contents, !plan.affected.isEmpty()));
     if (const auto readers = static_cast<int>(plan.affected.size()); readers > 0)
         plan.lines.append({.what = Text::tr("Committed offsets"),
                            .before = readers >= kReadersListedMax ? Text::tr("at least %n group(s)", nullptr, readers)

@@ -14,7 +14,6 @@
 namespace models::topics {
 namespace {
 
-constexpr qint64 kClockSkewMs = 3'600'000; ///< Kafka 4 accepts timestamps that are up to an hour ahead.
 constexpr qint64 kFormatOffsetsBack = 8;   ///< The last offsets may be transaction markers or tombstones.
 constexpr int kFormatRecords = 4;
 constexpr std::chrono::seconds kSchemaWait{10}; ///< For the schemas of all topics together.
@@ -50,10 +49,8 @@ Figure lastWriteOf(const TopicContents& contents, qint64 nowMs) {
     }
     if (contents.partitions.isEmpty())
         return contents.messages();
-    if (newestMs > nowMs + kClockSkewMs)
-        return {client::kUnknown,
-                Certainty::unknown(
-                    Text::tr("a message has a timestamp in the future (%1)").arg(format::dateTime(newestMs)))};
+    if (const QString why = whyNoTimeOfWrite(newestMs, nowMs); !why.isEmpty())
+        return {client::kUnknown, Certainty::unknown(why)};
     if (newestMs > 0)
         return {newestMs, whyIncomplete.isEmpty() ? Certainty() : Certainty::atLeast(whyIncomplete)};
     if (!whyIncomplete.isEmpty())
@@ -115,12 +112,22 @@ void addFormats(operations::Context& context, const QHash<QString, Result<wire::
         setFormat(use, serdes::Decoder({}, schemas, name), *sample, deadline.hasExpired() ? Wait::No : Wait::Yes);
         // Brokers before Kafka 3.0 do not report the newest timestamp.
         if (use.lastWriteMs.value < 0 && sample->newestMs > 0 &&
-            sample->newestMs < QDateTime::currentMSecsSinceEpoch() + kClockSkewMs)
+            whyNoTimeOfWrite(sample->newestMs, QDateTime::currentMSecsSinceEpoch()).isEmpty())
             use.lastWriteMs = {sample->newestMs, Certainty::atLeast(use.lastWriteMs.certainty.reason)};
     }
 }
 
 } // namespace
+
+QString whyNoTimeOfWrite(qint64 newestMs, qint64 nowMs) {
+    constexpr qint64 kClockSkewMs = 3'600'000; // Kafka 4 accepts timestamps that are up to an hour ahead.
+    constexpr qint64 kEndOf1970Ms = 365 * 86'400'000LL;
+    if (newestMs > nowMs + kClockSkewMs)
+        return Text::tr("a message has a timestamp in the future (%1)").arg(format::dateTime(newestMs));
+    if (newestMs > 0 && newestMs < kEndOf1970Ms)
+        return Text::tr("the timestamps are from 1970, as if a producer gave them in seconds");
+    return {};
+}
 
 Readers readersIn(const wire::AllGroups& groups) {
     Readers readers{.certainty = groups.completeness};

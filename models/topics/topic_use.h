@@ -36,6 +36,9 @@ struct TopicUse {
     bool operator==(const TopicUse&) const = default;
 };
 
+/// A clause if a partition's newest timestamp cannot be the time of a write, and otherwise an empty text.
+QString whyNoTimeOfWrite(qint64 newestMs, qint64 nowMs);
+
 struct UseRequest {
     std::optional<Readers> readers = {}; ///< A caller that already knows the groups spares their requests.
     bool readsFormats = true;            ///< That takes a few messages of each topic, and the right to read them.

@@ -9,6 +9,7 @@
 #include "ui/review/finding_panel.h"
 #include "ui/review/finding_row.h"
 
+#include <QCheckBox>
 #include <QFileDialog>
 
 using namespace Qt::StringLiterals;
@@ -91,6 +92,8 @@ private slots:
             REQUIRE(shown<Row>(rig).first()->accessibleName().contains(u"forgotten"));
             keepPicture(rig, u"one"_s);
             rig.trigger(u"review.fix"_s);
+            UNTIL(rig.desk().dialog() != nullptr);
+            rig.find<QCheckBox>(u"Allow this loss of data"_s)->click();
             tests::CountingUser(rig.desk()).confirm(u"forgotten"_s);
             UNTIL(rig.text().contains(u"No risks were found"));
             REQUIRE(rig.text().contains(u"What was checked"));

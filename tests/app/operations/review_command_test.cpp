@@ -112,7 +112,12 @@ private slots:
         const auto findings = consumerFindings(samsa(u"review"_s));
         for (const auto& [id, finding] : findings.asKeyValueRange()) {
             const auto isFound = [id = id] { return consumerFindings(samsa(u"review"_s)).contains(id); };
-            const auto fixed = samsa(finding.value(u"command").toString().section(u' ', 1, -3));
+            QString command = finding.value(u"command").toString().section(u' ', 1, -3);
+            if (id == u"abandoned-group") { // The group has only just committed, so it may return.
+                QCOMPARE(samsa(command).code, 3);
+                command += u" --allow skipping"_s;
+            }
+            const auto fixed = samsa(command);
             QVERIFY2(fixed.code == 0, fixed.out + fixed.err);
             QVERIFY(eventually([&] { return !isFound(); }));
             const auto undone = samsa(u"undo"_s);

@@ -244,7 +244,9 @@ def fixes_let_compaction_run(cluster: Cluster) -> None:
     check("the plan and the broker refuse a maximum lag below the minimum", "must not exceed" in refusal and refused)
     for cause in obstacles:
         check(f"{cause} has kept its old values", len(cluster.offsets([cause])[cause]) == 11)
-        samsa("finding", "fix", f"never-compacted:{cause}", *cluster.by_name, "--yes")
+        fix = ("finding", "fix", f"never-compacted:{cause}", *cluster.by_name, "--yes")
+        samsa(*fix, code=3)
+        samsa(*fix, "--allow", "data-loss")
 
         def is_compacted() -> bool:
             cluster.write(cause, [("other", "new")])

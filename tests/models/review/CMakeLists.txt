@@ -11,7 +11,8 @@ samsa_test(models_review_test LABEL unit
   LIBS models_review models_access models_changes models_groups models_maintenance models_topics)
 if(TARGET samsa-broker)
   samsa_test(models_review_storage_test LABEL cluster TIMEOUT 240 SOURCES storage_cluster_test.cpp ../../support/process_cluster.cpp
-    LIBS models_review models_compaction models_maintenance models_registry models_topics models_wire PkgConfig::RDKAFKA)
+    ../../ui/maintenance/raw_clients.cpp
+    LIBS broker_protocol models_review models_compaction models_maintenance models_registry models_topics models_wire PkgConfig::RDKAFKA)
   target_compile_definitions(models_review_storage_test PRIVATE "SAMSA_BROKER_PATH=\"$<TARGET_FILE:samsa-broker>\"")
   add_dependencies(models_review_storage_test samsa-broker)
 endif()

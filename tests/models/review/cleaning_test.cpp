@@ -60,7 +60,8 @@ private slots:
             return;
         QCOMPARE(findings.first().key, cause);
         QCOMPARE(findings.first().subjects, QStringList{topic});
-        for (const auto& setting : findings.first().fix.change.as<topics::AlterConfig>()->changes)
+        const auto fix = changes::partsOf(findings.first().fix.change).first();
+        for (const auto& setting : fix.as<topics::AlterConfig>()->changes)
             cluster.set(topic, setting.name, setting.value);
         QVERIFY(cluster.findings(m_kind).isEmpty());
     }

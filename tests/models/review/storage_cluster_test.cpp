@@ -1,10 +1,12 @@
 // The findings about disks and waste on real brokers, and their fixes.
+#include "models/operations/harm.h"
 #include "models/review/open_clients.h"
 #include "models/review/read_facts.h"
-#include "models/review/review.h"
+#include "models/review/review_log.h"
 #include "models/wire/maintenance_client.h"
 #include "tests/models/topics/topic_rig.h"
 #include "tests/support/test_registry.h"
+#include "tests/ui/maintenance/raw_clients.h"
 
 namespace models::maintenance {
 void registerOperations(operations::Registry& registry);
@@ -16,19 +18,29 @@ using namespace Qt::StringLiterals;
 class StorageClusterTest : public QObject {
     Q_OBJECT
     static constexpr qint64 kOneDayMs = 86'400'000;
-    tests::ProcessCluster m_brokers{2, 1};
+    static constexpr qint64 kDiskBytes = 1'000'000'000'000;
+    tests::ProcessCluster m_brokers{2, 1, "transaction.partition.verification.enable=false\n"};
     std::unique_ptr<tests::TopicRig> m_rig;
 
-    /// The test's topics are alone on the cluster, but not on its disk, so the disk is said to be large and empty.
-    review::Finding found(const QString& kind) const {
+    /// The test's topics are alone on the cluster, but not on its disk, so the test says how much of it is free.
+    review::Finding found(const QString& kind, qint64 freeBytes = kDiskBytes) const {
         auto context = m_rig->context();
         auto facts = review::readFacts(context).value();
         for (auto& directories : facts.directories.value())
-            for (auto& directory : directories)
-                directory.totalBytes = directory.usableBytes = 1'000'000'000'000;
+            for (auto& directory : directories) {
+                directory.totalBytes = kDiskBytes;
+                directory.usableBytes = freeBytes;
+            }
         const auto findings = review::review(facts).findings;
         const auto finding = std::ranges::find(findings, kind, &review::Finding::kind);
         return finding == findings.end() ? review::Finding() : *finding;
+    }
+
+    /// Applies the fix, and returns true only if that needed the harm "data-loss" to be allowed.
+    bool fixWithLoss(const review::Finding& finding) const {
+        const auto plan = m_rig->plan(finding.fix.change).value();
+        return operations::kindsOf(plan.harms) == QList{operations::HarmKind::DataLoss} && !m_rig->apply(plan) &&
+               m_rig->apply(operations::withHarmsAllowed(plan)).value().seen;
     }
 
     bool createEverlasting(const QString& topic) const {
@@ -50,15 +62,83 @@ private slots:
         QVERIFY(found(u"unlimited-growth"_s).subjects.isEmpty());
         const auto finding = found(u"idle-topic"_s);
         QCOMPARE(finding.subjects, QStringList{u"legacy"_s});
-        QVERIFY(m_rig->run(finding.fix.change).value().seen);
+        QVERIFY(fixWithLoss(finding));
         QTRY_VERIFY(found(u"idle-topic"_s).subjects.isEmpty());
     }
 
+    void aFixThatSparesAnAcceptedTopicKeepsItsHarm() {
+        for (const auto& name : {u"archive"_s, u"forgotten"_s})
+            QVERIFY(createEverlasting(name) && m_rig->write(name, 10, 90 * kOneDayMs));
+        const review::Review idle{.takenMs = 1, .findings = {found(u"idle-topic"_s)}};
+        auto& database = *m_rig->database;
+        const QString cluster = m_rig->cluster.key;
+        QVERIFY(review::record(database, cluster, idle));
+        QVERIFY(review::storeAcceptance(database, cluster, u"idle-topic"_s,
+                                        review::Acceptance{.subjects = {u"archive"_s}, .reason = u"Audits"_s}));
+        QVERIFY(fixWithLoss(review::record(database, cluster, idle).value().findings.first()));
+        QTRY_COMPARE(found(u"idle-topic"_s).subjects, QStringList{u"archive"_s});
+        QVERIFY(m_rig->run(u"topic delete", {{"topic", "archive"}}).value().seen);
+    }
+
+    void aTopicThatIsWrittenAfterAllIsNotDeleted() {
+        QVERIFY(createEverlasting(u"backfill"_s) && m_rig->write(u"backfill"_s, 10, 90 * kOneDayMs));
+        const auto fix = found(u"idle-topic"_s).fix.change;
+        const auto plan = operations::withHarmsAllowed(m_rig->plan(fix).value());
+        QVERIFY(m_rig->write(u"backfill"_s, 1, 89 * kOneDayMs));
+        VERIFY_SAYS({m_rig->apply(plan).error().why}, u"has been written since");
+        VERIFY_SAYS({m_rig->plan(fix).error().why}, u"has been written since");
+        QVERIFY(m_rig->run(u"topic delete", {{"topic", "backfill"}}).value().seen);
+    }
+
+    void timestampsInSecondsDoNotMakeATopicIdle() {
+        const qint64 nowMs = QDateTime::currentMSecsSinceEpoch();
+        QVERIFY(createEverlasting(u"seconds"_s) && m_rig->write(u"seconds"_s, 10, nowMs - nowMs / 1000));
+        QCOMPARE(found(u"idle-topic"_s).subjects, QStringList());
+        QVERIFY(m_rig->run(u"topic delete", {{"topic", "seconds"}}).value().seen);
+    }
+
+    void aDiskFillsAtTheRateOfTheLastDays() {
+        constexpr qint64 kFreeBytes = 10'000'000;
+        QVERIFY(createEverlasting(u"clicks"_s));
+        for (int day = 9; day >= 0; --day) // It gets 1 MB a day.
+            QVERIFY(m_rig->write(u"clicks"_s, 1000, day * kOneDayMs + kOneDayMs / 2));
+        const auto finding = found(u"disk-fills"_s, kFreeBytes);
+        VERIFY_SAYS({finding.sentence}, u"about 10 day");
+        QVERIFY(finding.subjects.contains(u"clicks"_s));
+        QVERIFY(found(u"disk-fills"_s, 4 * kFreeBytes).subjects.isEmpty());
+        QVERIFY(fixWithLoss(finding));
+        QTRY_VERIFY(found(u"disk-fills"_s, kFreeBytes).subjects.isEmpty());
+        QVERIFY(m_rig->run(u"topic delete", {{"topic", "clicks"}}).value().seen);
+    }
+
+    void aHangingTransactionStopsCompactionButALiveOneDoesNot() {
+        tests::RawClients live(m_rig->cluster.config), lost(m_rig->cluster.config);
+        const qint64 nowMs = QDateTime::currentMSecsSinceEpoch();
+        const auto eventually = [](const std::function<bool()>& step) {
+            bool done = false;
+            return QTest::qWaitFor([&] { return done = done || step(); }, 60'000);
+        };
+        QVERIFY(m_rig->create(u"table-live"_s) && m_rig->create(u"table-lost"_s));
+        QVERIFY(eventually([&] { return live.initTransactions(u"live"_s); }));
+        QVERIFY(eventually([&] { return lost.initTransactions(u"lost"_s); }));
+        QVERIFY(eventually([&] { return live.addToTransaction(u"table-live"_s); }));
+        QVERIFY(eventually([&] { return live.produce(u"table-live"_s, nowMs, 10, true); }));
+        QVERIFY(eventually([&] { return lost.produce(u"table-lost"_s, nowMs, 10, true); }));
+        // These messages have no keys, so the topics could not be compacted from the start.
+        const auto compact = m_rig->plan(u"topic set", {{"topic", "table-*"}, {"setting", "cleanup.policy=compact"}});
+        QVERIFY(m_rig->apply(operations::withHarmsAllowed(compact.value())));
+
+        QTRY_COMPARE(found(u"never-compacted"_s).subjects, QStringList{u"table-lost"_s});
+        QVERIFY(fixWithLoss(found(u"never-compacted"_s)));
+        QTRY_VERIFY(found(u"never-compacted"_s).subjects.isEmpty());
+    }
+
     void aTopicGetsALimitAndCompression() {
-        QVERIFY(createEverlasting(u"events"_s) && m_rig->write(u"events"_s, 2500));
+        QVERIFY(createEverlasting(u"events"_s) && m_rig->write(u"events"_s, 10'500));
         for (const auto& kind : {u"unlimited-growth"_s, u"uncompressed-topic"_s}) {
             QTRY_COMPARE(found(kind).subjects, QStringList{u"events"_s});
-            QVERIFY(m_rig->run(found(kind).fix.change).value().seen);
+            QVERIFY(kind == u"unlimited-growth" ? fixWithLoss(found(kind))
+                                                : m_rig->run(found(kind).fix.change).value().seen);
             QTRY_VERIFY(found(kind).subjects.isEmpty());
             QVERIFY(m_rig->undo().value().seen);
             QTRY_COMPARE(found(kind).subjects, QStringList{u"events"_s});

@@ -50,6 +50,13 @@ QStringList subjectsFound(const FactsBuilder& cluster, const QString& kind) {
     return cluster.findings(kind).value(0).subjects;
 }
 
+void applySettings(FactsBuilder& cluster, const Finding& finding) {
+    for (const auto& part : changes::partsOf(finding.fix.change))
+        if (const auto* change = part.as<topics::AlterConfig>())
+            for (const auto& setting : change->changes)
+                cluster.set(change->resource.name, setting.name, setting.value);
+}
+
 bool wasLeftUnchecked(const FactsBuilder& cluster, const QString& kind) {
     return std::ranges::count(models::review::review(cluster.facts).gaps, kind, &Gap::kind) > 0;
 }
@@ -71,9 +78,47 @@ private slots:
         QVERIFY(forecast.afterFix.last().share < 0.61);
         QVERIFY(cluster.findings(u"unlimited-growth"_s).isEmpty());
 
-        for (const auto& setting : finding.fix.change.as<topics::AlterConfig>()->changes)
-            cluster.set(u"clicks"_s, setting.name, setting.value);
+        applySettings(cluster, finding);
         QVERIFY(cluster.findings(u"disk-fills"_s).isEmpty());
+    }
+
+    void aSizeLimitSparesLargeBatchesAndTheKeysOfATable() {
+        auto cluster = brokersOnTheirOwnHosts();
+        cluster.topic(u"images"_s).set(u"images"_s, u"retention.ms"_s, u"-1"_s);
+        cluster.set(u"images"_s, u"max.message.bytes"_s, u"50000000"_s);
+        writeEvenly(cluster, u"images"_s, {100 * kTestMb, 2});
+        for (auto& directories : *cluster.facts.directories)
+            directories.first().usableBytes = 500 * kTestMb;
+
+        auto table = cluster;
+        table.set(u"images"_s, u"cleanup.policy"_s, u"compact,delete"_s);
+        QCOMPARE(table.findings(u"disk-fills"_s).size(), 1);
+        QVERIFY(!table.findings(u"disk-fills"_s).first().fix.change);
+
+        applySettings(cluster, cluster.findings(u"disk-fills"_s).value(0));
+        QVERIFY(cluster.findings(u"disk-fills"_s).isEmpty());
+        QVERIFY(cluster.facts.settingsOf(u"images"_s)->number(u"segment.bytes"_s) >= 50 * kTestMb);
+    }
+
+    void aTimestampInTheFutureStopsRetentionAndTellsNoGrowth() {
+        auto cluster = brokersOnTheirOwnHosts();
+        cluster.topic(u"clicks"_s).topic(u"next-zone"_s);
+        writeEvenly(cluster, u"clicks"_s, {600 * kTestGb, -3650, -3651});
+        writeEvenly(cluster, u"next-zone"_s, {kTestGb, 5, -0.1});
+        QVERIFY(cluster.findings(u"disk-fills"_s).isEmpty() && wasLeftUnchecked(cluster, u"disk-fills"_s));
+        const auto finding = cluster.findings(u"unlimited-growth"_s).value(0);
+        QCOMPARE(finding.sentence, u"A timestamp in the future stops retention in clicks."_s);
+        applySettings(cluster, finding);
+        QVERIFY(cluster.findings(u"unlimited-growth"_s).isEmpty());
+    }
+
+    void noLimitIsChosenForAPartitionOfUnknownSize() {
+        FactsBuilder cluster;
+        cluster.topic(u"events"_s, 2).set(u"events"_s, u"retention.ms"_s, u"-1"_s);
+        writeEvenly(cluster, u"events"_s, {kTestMb});
+        cluster.facts.logs[{u"events"_s, 1}].bytes = -1;
+        QCOMPARE(subjectsFound(cluster, u"unlimited-growth"_s), QStringList{u"events"_s});
+        QVERIFY(!cluster.findings(u"unlimited-growth"_s).first().fix.change);
     }
 
     void retentionCapsTheForecast() {
@@ -183,9 +228,9 @@ private slots:
 
     void compressionIsOfferedWhereASampleShrinks() {
         FactsBuilder cluster;
-        for (const auto& name : {u"json"_s, u"images"_s, u"zstd"_s}) {
+        for (const auto& name : {u"json"_s, u"images"_s, u"zstd"_s, u"small"_s}) {
             cluster.topic(name);
-            writeEvenly(cluster, name, {10 * kTestMb});
+            writeEvenly(cluster, name, {(name == u"small" ? 3 : 10) * kTestMb});
             cluster.facts.storage.samples.insert(
                 name, wire::BatchSample{.storedBytes = 1000, .compressedBytes = name == u"images" ? 990 : 200});
         }
