@@ -142,8 +142,9 @@ void TopicsPage::reserveWidths(const models::session::TopicsSnapshot& topics) {
         {u"name"_s, std::clamp(static_cast<int>(name) + kCellPadding, kNameMin, nameMax)},
         {u"messages"_s, 110},
         {u"state"_s, healthy ? static_cast<int>(healthyState) + kCellPadding : kWarningState}};
+    // "Messages in" says much the same as "Bytes in", and the number of replicas hardly differs between topics.
     if (std::exchange(m_leastWidths, least) != least)
-        m_table->setNarrow(least, {u"byteRate"_s, u"recent"_s, u"replicas"_s, u"format"_s, u"keeps"_s, u"partitions"_s,
+        m_table->setNarrow(least, {u"byteRate"_s, u"replicas"_s, u"recent"_s, u"format"_s, u"keeps"_s, u"partitions"_s,
                                    u"readers"_s, u"rate"_s, u"lastWrite"_s});
 }
 
