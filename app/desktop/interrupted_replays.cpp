@@ -2,6 +2,7 @@
 
 #include "models/base/format.h"
 #include "models/base/task.h"
+#include "models/base/while_alive.h"
 #include "models/operations/harm.h"
 #include "models/replay/edits.h"
 #include "models/replay/facts.h"
@@ -245,11 +246,7 @@ void InterruptedReplays::proceed(const Copy& copy, bool startOver) {
                 waitFor(key, copy, startOver);
         };
         m_main.notify({tr("%1 is stopped.").arg(local->name), Tone::Warn, tr("Start"), [this, options, started] {
-                           m_services.local.start(
-                               options, [self = QPointer(this), started](const localcluster::Outcome& problem) {
-                                   if (self)
-                                       started(problem);
-                               });
+                           m_services.local.start(options, whileAlive(this, started));
                        }});
         return;
     }

@@ -5,6 +5,7 @@
 #include "app/desktop/start_local_cluster.h"
 #include "embedded-broker/cluster/path_values.h"
 #include "models/base/task.h"
+#include "models/base/while_alive.h"
 #include "models/localcluster/configure_cluster.h"
 #include "models/localcluster/delete_cluster.h"
 #include "models/localcluster/logins.h"
@@ -212,29 +213,27 @@ void LocalClusterActions::fillMenu(QMenu* menu, const QString& name) {
 }
 
 localcluster::Done LocalClusterActions::reportResult(const LocalCluster& cluster, const QString& success) {
-    return [this, key = Services::localKey(cluster.name), success](const Outcome& problem) {
+    return whileAlive(this, [this, key = Services::localKey(cluster.name), success](const Outcome& problem) {
         if (problem)
             m_main.notify({*problem, Tone::Bad, {}, {}, key});
         else if (!success.isEmpty())
             m_main.notify({success, Tone::Good, {}, {}, key});
-    };
+    });
 }
 
 void LocalClusterActions::create(const StartOptions& options) {
     m_main.notify({tr("Starting the local cluster %1").arg(options.name), Tone::Info});
-    m_services.local.start(options, [this, name = options.name](const Outcome& problem) {
+    const auto tell = [this, name = options.name](const Outcome& problem) {
         if (problem)
             m_main.notify({tr("Could not start the local cluster %1: %2").arg(name, *problem), Tone::Bad});
         else
             emit started(name);
-    });
+    };
+    m_services.local.start(options, whileAlive(this, tell));
 }
 
 void LocalClusterActions::promptForNewCluster(const StartOptions& proposal) {
-    startLocalCluster(m_services, proposal, {}, &m_main, [self = QPointer(this)](const QString& name) {
-        if (self)
-            emit self->started(name);
-    });
+    startLocalCluster(m_services, proposal, {}, &m_main, whileAlive(this, [this](const QString& name) { emit started(name); }));
 }
 
 void LocalClusterActions::startByName(const QString& name) {
@@ -250,7 +249,7 @@ void LocalClusterActions::start(const LocalCluster& cluster) {
 
 void LocalClusterActions::startWith(const LocalCluster& cluster, const StartOptions& options) {
     m_main.notify({tr("Starting the local cluster %1").arg(cluster.name), Tone::Info});
-    m_services.local.start(options, [this, cluster, options](const Outcome& problem) {
+    const auto tell = [this, cluster, options](const Outcome& problem) {
         const QString key = Services::localKey(cluster.name);
         const auto* session = m_services.session(key);
         const bool isLocked = session != nullptr && session->isReadOnly(); // A lock may know it by its address.
@@ -260,7 +259,8 @@ void LocalClusterActions::startWith(const LocalCluster& cluster, const StartOpti
                            [this, cluster, offer] { startWith(cluster, offer->options); }, key});
         else
             reportResult(cluster, tr("%1 is running").arg(cluster.name))(problem);
-    });
+    };
+    m_services.local.start(options, whileAlive(this, tell));
 }
 
 void LocalClusterActions::stop(const LocalCluster& cluster) {
@@ -300,14 +300,15 @@ void LocalClusterActions::restart(const LocalCluster& cluster) {
 }
 
 void LocalClusterActions::upgrade(const LocalCluster& cluster) {
-    m_services.local.upgrade(cluster.name, [this, cluster](const QStringList& raised, const Outcome& problem) {
+    const auto tell = [this, cluster](const QStringList& raised, const Outcome& problem) {
         reportResult(cluster, raised.isEmpty() ? tr("Every feature is already at its highest level")
                                                : tr("Raised %1").arg(raised.join(u", "_s)))(problem);
-    });
+    };
+    m_services.local.upgrade(cluster.name, whileAlive(this, tell));
 }
 
 void LocalClusterActions::changeSettings(const LocalCluster& cluster) {
-    m_services.local.optionsOf(cluster.name, [this, cluster](const StartOptions& now, const Outcome& problem) {
+    const auto openForm = [this, cluster](const StartOptions& now, const Outcome& problem) {
         if (problem) {
             reportResult(cluster)(problem);
             return;
@@ -323,11 +324,12 @@ void LocalClusterActions::changeSettings(const LocalCluster& cluster) {
                     });
                 });
         dialog->open();
-    });
+    };
+    m_services.local.optionsOf(cluster.name, whileAlive(this, openForm));
 }
 
 void LocalClusterActions::enableAcls(const LocalCluster& cluster) {
-    m_services.local.optionsOf(cluster.name, [this, cluster](const StartOptions& now, const Outcome& problem) {
+    const auto configure = [this, cluster](const StartOptions& now, const Outcome& problem) {
         const QString key = Services::localKey(cluster.name);
         const auto wanted = localcluster::withLogins(now);
         if (problem || !wanted)
@@ -338,7 +340,8 @@ void LocalClusterActions::enableAcls(const LocalCluster& cluster) {
         else if (auto* flow = flowOf(key))
             flow->start(localcluster::ConfigureCluster{cluster.name, wanted->settings, *wanted->listen}, true,
                         [this, key] { m_main.reloadPages(key); });
-    });
+    };
+    m_services.local.optionsOf(cluster.name, whileAlive(this, configure));
 }
 
 void LocalClusterActions::applySettings(const StartOptions& wanted, const Done& done) {

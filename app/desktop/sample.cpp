@@ -1,6 +1,7 @@
 #include "app/desktop/sample.h"
 
 #include "app/desktop/story_progress.h"
+#include "models/base/while_alive.h"
 #include "models/inventory/change_finder.h"
 #include "models/localcluster/logins.h"
 #include "models/localcluster/taken_port.h"
@@ -117,15 +118,16 @@ void Sample::startIn(const QString& cluster) {
     } else if (known->up || cluster != kSampleCluster) { // Somebody's own cluster keeps its settings.
         startCluster(options);
     } else { // An earlier version may have made it, without logins and limits.
-        m_services.local.optionsOf(cluster, [this, options](const StartOptions& stored, const auto& problem) {
+        const auto startAsSample = [this, options](const StartOptions& stored, const auto& problem) {
             startCluster(problem ? options : models::localcluster::asSample(stored));
-        });
+        };
+        m_services.local.optionsOf(cluster, models::whileAlive(this, startAsSample));
     }
 }
 
 void Sample::startCluster(const StartOptions& options) {
     m_main.notify({tr("Starting the local cluster %1").arg(options.name), Tone::Info});
-    m_services.local.start(options, [this, options, name = options.name](const auto& problem) {
+    const auto proceed = [this, options, name = options.name](const auto& problem) {
         if (!problem)
             startLoad(name);
         else if (const auto offer = models::localcluster::offerOtherPorts(options, *problem))
@@ -133,7 +135,8 @@ void Sample::startCluster(const StartOptions& options) {
         else
             m_main.notify({tr("Could not start the local cluster %1: %2").arg(name, *problem), Tone::Bad,
                            tr("Try again"), [this, name] { startIn(name); }});
-    });
+    };
+    m_services.local.start(options, models::whileAlive(this, proceed));
 }
 
 void Sample::startLoad(const QString& cluster) {
@@ -141,9 +144,10 @@ void Sample::startLoad(const QString& cluster) {
         runLoad(cluster, true);
         return;
     }
-    m_services.local.optionsOf(cluster, [this, cluster](const StartOptions& stored, const auto& problem) {
+    const auto run = [this, cluster](const StartOptions& stored, const auto& problem) {
         runLoad(cluster, !problem && models::localcluster::isMadeAsSample(stored));
-    });
+    };
+    m_services.local.optionsOf(cluster, models::whileAlive(this, run));
 }
 
 void Sample::runLoad(const QString& cluster, bool withStories) {

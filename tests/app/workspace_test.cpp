@@ -142,6 +142,33 @@ private slots:
             QVERIFY2(count <= (alone.contains(api) ? alone[api] * 4 / 3 + 2 : 0), qPrintable(u"API key %1"_s.arg(api)));
     }
 
+    void aClusterMayAnswerAfterItsTabOrWindowHasClosed() {
+        tests::WorkspaceRig::attempt([](tests::WorkspaceRig& rig) {
+            const QString key = rig.startCluster(u"dev"_s);
+            rig.openWindow();
+            rig.connectTo(key);
+            const auto cluster = [&rig] { return rig.services().local.cluster(u"dev"_s).value(); };
+            rig.main().goInNewTab({key, u"topics"_s, {}, {}});
+            rig.main().goInNewTab({key, u"overview"_s, {}, {}});
+            const QPointer page(rig.main().page());
+            rig.trigger(u"overview.stopCluster"_s);
+            rig.main().closeTab(rig.main().currentTab());
+            QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
+            REQUIRE(page == nullptr);
+            UNTIL(!cluster().up);
+            REQUIRE(!rig.main().findChild<ui::widgets::NoticeBar*>()->accessibleName().startsWith(u"Stopped"));
+
+            // When Samsa keeps watching, only the window goes.
+            auto& desk = rig.desk();
+            rig.trigger(u"local.start"_s);
+            desk.window.reset();
+            desk.window = std::make_unique<app::desktop::Window>(rig.services(), *desk.state, *desk.appearance);
+            UNTIL(cluster().up && cluster().serving());
+            rig.connectTo(key);
+            REQUIRE(rig.main().findChild<ui::widgets::NoticeBar*>()->accessibleName().isEmpty());
+        });
+    }
+
     void messagesGetTheRoom() {
         tests::WorkspaceRig::attempt([](tests::WorkspaceRig& rig) {
             const QString local = rig.startCluster(u"roomy"_s);

@@ -2,6 +2,7 @@
 
 #include "embedded-broker/platform/desktop.h"
 #include "models/base/format.h"
+#include "models/base/while_alive.h"
 #include "models/changes/change_service.h"
 #include "models/localcluster/broker_action.h"
 #include "models/localcluster/local_cluster_service.h"
@@ -225,28 +226,29 @@ void OverviewPage::makeActions() {
                               this);
     if (!m_local)
         return;
-    const auto told = [this](const models::localcluster::Outcome& problem) {
+    // A cluster takes a while to start or stop, and the user may close the tab meanwhile.
+    const auto tell = models::whileAlive(this, [this](const models::localcluster::Outcome& problem) {
         if (problem)
             context().notify({*problem, theme::Tone::Bad});
-    };
-    const auto start = [this, told] {
+    });
+    const auto start = [this, tell] {
         models::localcluster::StartOptions options;
         options.name = m_localName;
-        m_local->start(options, [this, page = QPointer(this), told, options](const auto& problem) {
-            if (!page || !problem)
-                return;
-            const auto offer = models::localcluster::offerOtherPorts(options, *problem);
+        const auto offerHelp = [this, tell, options](const models::localcluster::Outcome& problem) {
+            const auto offer = problem ? models::localcluster::offerOtherPorts(options, *problem) : std::nullopt;
             if (!offer)
-                return told(problem);
+                return tell(problem);
             // The notice may outlive this page.
-            const auto move = [page, told, local = m_local, offer] {
-                local->start(offer->options, [page, told](const auto& failure) {
-                    if (page)
-                        told(failure);
-                });
-            };
+            const auto move = [tell, local = m_local, offer] { local->start(offer->options, tell); };
             context().notify({offer->text, theme::Tone::Bad, offer->actionText, move});
-        });
+        };
+        m_local->start(options, models::whileAlive(this, offerHelp));
+    };
+    const auto tellStop = [this, tell](const models::localcluster::Outcome& problem) {
+        if (problem)
+            return tell(problem);
+        context().notify({tr("Stopped %1. Its data is kept.").arg(m_localName), theme::Tone::Neutral, tr("Start"),
+                          models::whileAlive(this, [this] { m_start->trigger(); })});
     };
     m_start = actions.add({.id = QStringLiteral("overview.startCluster"),
                            .text = tr("Start cluster"),
@@ -261,15 +263,7 @@ void OverviewPage::makeActions() {
          .context = here,
          .safety = shell::Safety::Changes,
          .explanation = tr("Shut down the brokers cleanly. The data is kept."),
-         .run =
-             [this, told] {
-                 m_local->stop(m_localName, [this, told](const models::localcluster::Outcome& problem) {
-                     told(problem);
-                     if (!problem)
-                         context().notify({tr("Stopped %1. Its data is kept.").arg(m_localName), theme::Tone::Neutral,
-                                           tr("Start"), [this] { m_start->trigger(); }});
-                 });
-             }},
+         .run = [this, tellStop] { m_local->stop(m_localName, models::whileAlive(this, tellStop)); }},
         this);
     // These commands act on the selected broker. Each line of the table has its own buttons as well.
     const auto add = [&](BrokerCommand wish, const QString& id, const QString& text, const QKeySequence& key,
