@@ -245,9 +245,8 @@ void InterruptedReplays::proceed(const Copy& copy, bool startOver) {
             else
                 waitFor(key, copy, startOver);
         };
-        m_main.notify({tr("%1 is stopped.").arg(local->name), Tone::Warn, tr("Start"), [this, options, started] {
-                           m_services.local.start(options, whileAlive(this, started));
-                       }});
+        m_main.notify({tr("%1 is stopped.").arg(local->name), Tone::Warn, tr("Start"),
+                       [this, options, started] { m_services.local.start(options, whileAlive(this, started)); }});
         return;
     }
     plan(copy, startOver);

@@ -233,7 +233,8 @@ void LocalClusterActions::create(const StartOptions& options) {
 }
 
 void LocalClusterActions::promptForNewCluster(const StartOptions& proposal) {
-    startLocalCluster(m_services, proposal, {}, &m_main, whileAlive(this, [this](const QString& name) { emit started(name); }));
+    startLocalCluster(m_services, proposal, {}, &m_main,
+                      whileAlive(this, [this](const QString& name) { emit started(name); }));
 }
 
 void LocalClusterActions::startByName(const QString& name) {

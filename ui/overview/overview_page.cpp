@@ -257,14 +257,13 @@ void OverviewPage::makeActions() {
                            .explanation = tr("Start this cluster's brokers with their existing data"),
                            .run = start},
                           this);
-    m_stop = actions.add(
-        {.id = QStringLiteral("overview.stopCluster"),
-         .text = tr("Stop cluster"),
-         .context = here,
-         .safety = shell::Safety::Changes,
-         .explanation = tr("Shut down the brokers cleanly. The data is kept."),
-         .run = [this, tellStop] { m_local->stop(m_localName, models::whileAlive(this, tellStop)); }},
-        this);
+    m_stop = actions.add({.id = QStringLiteral("overview.stopCluster"),
+                          .text = tr("Stop cluster"),
+                          .context = here,
+                          .safety = shell::Safety::Changes,
+                          .explanation = tr("Shut down the brokers cleanly. The data is kept."),
+                          .run = [this, tellStop] { m_local->stop(m_localName, models::whileAlive(this, tellStop)); }},
+                         this);
     // These commands act on the selected broker. Each line of the table has its own buttons as well.
     const auto add = [&](BrokerCommand wish, const QString& id, const QString& text, const QKeySequence& key,
                          shell::Safety safety, const QString& explanation) {
