@@ -27,7 +27,8 @@ topics::DeleteTopic deletionWhileIdle(const StoredTopic& topic) {
 
 Fix idleTopicsFix(const QList<operations::Change>& deletions) {
     const auto count = static_cast<int>(deletions.size());
-    return {Text::tr("Delete %Ln topic(s), unless a consumer without a group needs the messages.", nullptr, count),
+    return {count == 1 ? Text::tr("Delete the topic, unless a consumer without a group needs the messages.")
+                       : Text::tr("Delete the topics, unless a consumer without a group needs the messages."),
             count == 1 ? Text::tr("Delete topic") : Text::tr("Delete topics"),
             changes::makeHarmfulBatch(deletions, {operations::HarmKind::DataLoss,
                                                   Text::tr("An idle topic may be an archive, or have a consumer "

@@ -138,8 +138,11 @@ Readers readersIn(const wire::AllGroups& groups) {
             if (offset.offset >= 0)
                 addReader(readers, group, offset.partition.topic);
     }
-    for (const auto& group : groups.descriptions)
+    for (const auto& group : groups.descriptions) {
+        if (group.error && group.error->code != ErrorCode::NotFound)
+            noteUnreadGroup(readers, group.id, *group.error);
         addAssignments(readers, group.id, group.members);
+    }
     return readers;
 }
 
