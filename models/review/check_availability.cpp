@@ -86,8 +86,9 @@ Fix fixByAddingReplicas(const Facts& facts, const ReplicatedTopics& topics) {
     }
     if (moving.isEmpty())
         return {Text::tr("Add replicas once every partition has a leader and none is moving.")};
-    const QString sentence = all.isEmpty() ? Text::tr("Give %1 %2 replicas.")
-                                           : Text::tr("Give %1 %2 replicas, and let writes go on without one of them.");
+    const QString sentence =
+        all.isEmpty() ? Text::tr("Raise the replicas of %1 to %2.")
+                      : Text::tr("Raise the replicas of %1 to %2, and let writes go on without one of them.");
     for (const auto& [factor, names] : byFactor.asKeyValueRange())
         all.append(maintenance::MovePartitions{maintenance::MovePartitions::Goal::ReplicationFactor, factor, names,
                                                maintenance::kUsualThrottle});

@@ -124,8 +124,10 @@ Fix fixOfWeakness(const Facts& facts, const Weakness& weakness, const QSet<int>&
 
 Finding findingOfWeakness(const Facts& facts, const Weakness& weakness, const QSet<int>& down) {
     const QList<int> vital = weakness.damages.keys(), lagging = inOrder(weakness.lagging);
-    const QString brokers = vital.size() == 1 ? Text::tr("broker %1").arg(vital.first())
-                                              : Text::tr("one of the brokers %1").arg(maintenance::brokerList(vital));
+    const QString brokers =
+        vital.size() > 1
+            ? Text::tr("broker %1 or %2").arg(maintenance::brokerList(vital.first(vital.size() - 1))).arg(vital.last())
+            : Text::tr("broker %1").arg(vital.value(0));
     Finding finding{.severity = Severity::Severe, .subjects = weakness.topics};
     for (const int id : inOrder(weakness.lagging + QSet<int>(vital.begin(), vital.end())))
         finding.subjects.append(brokerSubject(id));

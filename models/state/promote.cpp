@@ -8,6 +8,7 @@
 #include "models/state/cluster_pair.h"
 #include "models/state/comparison.h"
 #include "models/state/text.h"
+#include "models/topics/setting_guide.h"
 
 namespace models::state {
 namespace {
@@ -169,6 +170,18 @@ Result<int> replicasOfNewTopic(const Topic& topic, operations::Context& source, 
     return std::max(topic.replicas, std::min(wanted, brokers)); // The drift lowers the source's number, and says so.
 }
 
+/// The plan gives a setting as the comparison does: with its unit, and with the default that applies now.
+void showSettingAsCompared(Difference& difference, const Reading& actual) {
+    const QString& name = difference.property;
+    if (!actual.topicSettings.contains(name))
+        return;
+    if (difference.actual.isEmpty())
+        difference.actual = actual.topicDefaults.value(name);
+    for (QString* value : {&difference.actual, &difference.declared})
+        if (!value->isEmpty())
+            *value = topics::settingShown(name, *value);
+}
+
 Result<Drift> driftOfTopic(const Promote& change, ClusterState declared, operations::Context& source,
                            operations::Context& context) {
     const QString name = declared.topics->firstKey();
@@ -184,8 +197,11 @@ Result<Drift> driftOfTopic(const Promote& change, ClusterState declared, operati
         topic.replicas = change.replicas;
     else if (isNew)
         topic.replicas = TRY(replicasOfNewTopic(topic, source, actual.metadata));
-    return driftOfKind(context, Kind::Topics, declared, actual,
-                       {.prune = change.prune, .fit = true, .hasPlugins = !context.cluster().local});
+    const ApplyOptions options{.prune = change.prune, .fit = true, .hasPlugins = !context.cluster().local};
+    Drift drift = TRY(driftOfKind(context, Kind::Topics, declared, actual, options));
+    for (auto& difference : drift.differences)
+        showSettingAsCompared(difference, actual);
+    return drift;
 }
 
 /// ACLs and schemas are only added, so whatever else the target has does not count.

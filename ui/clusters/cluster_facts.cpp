@@ -89,9 +89,12 @@ QString labelsOf(const models::watch::Attention& attention) {
     QStringList labels;
     QHash<QString, qsizetype> counts;
     for (const auto& row : attention.problems) {
-        if (!labels.contains(row.label))
-            labels.append(row.label);
-        counts[row.label] += row.records.size();
+        // Beside a cluster's name, "Stopped" would be said of the cluster.
+        const QString label =
+            row.kind == models::problems::Problem::Kind::Stopped ? FactsText::tr("Stopped group") : row.label;
+        if (!labels.contains(label))
+            labels.append(label);
+        counts[label] += row.records.size();
     }
     for (QString& label : labels)
         if (const qsizetype count = counts.value(label); count > 1)

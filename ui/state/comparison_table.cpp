@@ -44,7 +44,7 @@ QString kindTextOf(const ComparedItem& item) {
 QString nameTextOf(const ComparedItem& item) {
     if (!item.name.isEmpty())
         return models::access::shown(item.name);
-    return item.kind == Kind::Acls ? ComparisonTable::tr("The cluster") : ComparisonTable::tr("Defaults");
+    return item.kind == Kind::Acls ? ComparisonTable::tr("The cluster") : ComparisonTable::tr("The cluster's defaults");
 }
 
 /// A line for each value. Where both sides have the item, their lines correspond.

@@ -274,7 +274,9 @@ private slots:
         VERIFY_EXIT(samsa(u"state apply - -c prod --yes"_s, own), 0);
         QVERIFY(promote(u"pay-later"_s).json().contains(u"nothingToDo"));
         QCOMPARE(differences(u"settings"_s, u"pay"_s), QStringList{u"pay-later retention.ms"_s});
-        VERIFY_EXIT(promote(u"pay-later --prune"_s), 0);
+        const auto pruned = promote(u"pay-later --prune"_s);
+        VERIFY_EXIT(pruned, 0);
+        QVERIFY2(pruned.out.contains("\"1 day\""), pruned.out.constData());
         QTRY_COMPARE_WITH_TIMEOUT(differences(u"settings"_s, u"pay"_s), QStringList(), kPatienceMs);
         QCOMPARE(differences(u"topics"_s, u"too"_s), QStringList{u"pay-later-too topic"_s});
         VERIFY_EXIT(promote(u"wide --kind acls --resource pay"_s), 0);
