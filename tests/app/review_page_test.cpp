@@ -195,6 +195,7 @@ private slots:
 
             rig.main().go({key, u"review"_s, {}, {{u"finding"_s, u"no-user:User:legacy-9"_s}}});
             QCOMPARE(shown<Row>(rig).size(), 12);
+            UNTIL(!shown<Panel>(rig).first()->visibleRegion().isEmpty());
             rig.find<QPushButton>(u"Show 10 more"_s)->click();
             QCOMPARE(shown<Row>(rig).size(), 22);
             REQUIRE(focusedName().contains(u"User:legacy-10"));

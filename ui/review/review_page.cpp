@@ -147,6 +147,7 @@ void ReviewPage::makeActions() {
 void ReviewPage::open(const shell::Location& place) {
     m_chosenId = place.view.value(u"finding"_s);
     m_showsAccepted = place.view.value(u"show"_s) == u"accepted";
+    m_isScrollDue = !m_chosenId.isEmpty();
     showReview();
     showState();
 }
@@ -215,6 +216,8 @@ void ReviewPage::showReview() {
     }
     m_stack->showContent();
     showChosen();
+    if (std::exchange(m_isScrollDue, false))
+        QMetaObject::invokeMethod(this, &ReviewPage::scrollToChosen, Qt::QueuedConnection);
     if (QWidget* first = takesFocus ? firstFocus() : nullptr)
         first->setFocus(Qt::OtherFocusReason);
 }
@@ -235,12 +238,18 @@ void ReviewPage::choose(const QString& id) {
     m_chosenId = closes ? QString() : id;
     showChosen();
     emit locationChanged();
-    if (m_isNarrow && !closes) { // The row goes to the top if its panel needs the room.
-        QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
-        const int top = m_list->currentRow()->y();
-        m_scroll->ensureVisible(0, m_panel->geometry().bottom(), 0, 0);
-        m_scroll->ensureVisible(0, top, 0, 0);
-    }
+    if (m_isNarrow)
+        scrollToChosen();
+}
+
+/// The row goes to the top if its panel needs the room.
+void ReviewPage::scrollToChosen() {
+    QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
+    if (!m_panel)
+        return;
+    const QRect row = m_list->currentRow()->geometry();
+    m_scroll->ensureVisible(0, m_isNarrow ? m_panel->geometry().bottom() : row.bottom(), 0, 0);
+    m_scroll->ensureVisible(0, row.top(), 0, 0);
 }
 
 void ReviewPage::showChosen() {

@@ -58,6 +58,7 @@ private:
     void showReview();
     void showChosen();
     void choose(const QString& id);
+    void scrollToChosen();
     void refreshActions();
     void reviewBeforeFix();
     void startFix(const QString& id);
@@ -88,6 +89,7 @@ private:
     QString m_idToFix; ///< Its plan opens when the running review has ended.
     bool m_showsAccepted = false;
     bool m_isNarrow = false;
+    bool m_isScrollDue = false; ///< A link names a finding that has not been shown yet.
 };
 
 } // namespace ui::review
