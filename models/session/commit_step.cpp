@@ -19,6 +19,15 @@ bool isReadingSteadily(const timeline::Trail& commits, const RecentSteps& steps,
     return steps.largest > 0 && nowMs - commits.stillSinceMs() <= std::max(kPauseMs, 2 * steps.apartMs);
 }
 
+/// Whether a steady consumer may have read its way to `reached`. One commit may be found after any time, and may be
+/// somewhat larger than those before it. Several commits take their time.
+bool mayHaveRead(const timeline::Trail& commits, const RecentSteps& steps, const timeline::Trail::Point& reached) {
+    const qint64 length = reached.offset - commits.last();
+    const bool mayBeOneCommit = length <= steps.largest * 3 / 2;
+    return mayBeOneCommit || (length <= kStepsPlausible * steps.largest &&
+                              speedOf(commits.points.last(), reached) <= kStepsPlausible * steps.fastest);
+}
+
 /// For how long the partition's messages had been waiting for a commit at the previous reading.
 qint64 waitedMs(const timeline::Progress& before, const Presence& presence) {
     return presence.beforeMs - std::max(before.commits.stillSinceMs(), before.clearMs);
@@ -89,7 +98,7 @@ std::optional<Step> explainPassedStart(const timeline::Progress& before, const G
     // Kafka Streams deletes what it has read from its repartition topics, right up to its commit.
     const bool wasPurged = seen.partition.topic.endsWith(u"-repartition") || seen.committed == seen.begin;
     const bool wasFarBehind = steps.largest > 0 && before.lag > plausible;
-    if (wasReading && seen.committed - from <= plausible) {
+    if (wasReading && mayHaveRead(before.commits, steps, {nowMs, seen.committed})) {
         // A spurt just as messages were deleted may be a small loss, so it tells nothing about the reading.
         constexpr double kSpurt = 1.4;
         const bool isSpurt = speedOf(before.commits.points.last(), {nowMs, seen.committed}) > kSpurt * steps.fastest;

@@ -219,6 +219,33 @@ private slots:
         QCOMPARE(rig.total(Quantity::ReadPerSecond), rig.committed);
     }
 
+    void aStepThatIsTooFastForReadingIsALoss_data() {
+        QTest::addColumn<int>("seconds");
+        QTest::addColumn<int>("step");
+        QTest::addColumn<bool>("isLoss");
+        QTest::newRow("a short spurt") << 25 << 450 << false;
+        QTest::newRow("the same step in less time") << 15 << 450 << true;
+        QTest::newRow("a larger commit just after a poll") << 2 << 300 << false;
+    }
+    void aStepThatIsTooFastForReadingIsALoss() {
+        QFETCH(const int, seconds);
+        QFETCH(const int, step);
+        QFETCH(const bool, isLoss);
+        Rig rig;
+        const auto pollAfter = [&rig](qint64 passedSeconds, qint64 length) {
+            rig.nowMs += passedSeconds * 1000;
+            rig.end += passedSeconds * 100;
+            rig.committed += length;
+            rig.poll();
+        };
+        for (int i = 0; i < 10; ++i)
+            pollAfter(25, 250);
+        const qint64 deleted = step - 50;
+        rig.begin = rig.committed + deleted;
+        pollAfter(seconds, step);
+        QCOMPARE(rig.jumps(), (isLoss ? Jumps{{Jump::Kind::Expired, deleted}} : Jumps()));
+    }
+
     void passingADeletedMarkerIsNoLoss() {
         Rig rig;
         rig.poll();
