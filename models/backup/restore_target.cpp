@@ -7,6 +7,7 @@
 #include "models/base/failure_names.h"
 #include "models/base/names.h"
 #include "models/changes/cluster_reads.h"
+#include "models/operations/harm.h"
 #include "models/operations/shell_text.h"
 #include "models/wire/admin_client.h"
 
