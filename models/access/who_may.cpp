@@ -167,7 +167,7 @@ QString whetherMay(const Evaluator& evaluator, const Question& question, const Q
                          : u"%1: %2"_s.arg(someAskedNames(each.names), sentenceFor(evaluator, part, each.decision)));
     }
     if (const auto more = static_cast<int>(all.size() - kAnswersMax); more > 0)
-        lines.append(Text::tr("The other names have %n more answer(s).", nullptr, more));
+        lines.append(Text::tr("The other names fall into %n more case(s).", nullptr, more));
     if (!evaluator.settings().superUsers.contains(question.principal))
         lines.append(noAclCaveat(evaluator, question.resource, names));
     return lines.join(u'\n').trimmed();

@@ -167,7 +167,7 @@ QStringList failureSentences(const StopForecast& forecast) {
     if (fails(u"__transaction_state"_s))
         sentences.append(Text::tr("Some producers could not begin or end a transaction."));
     if (const auto [count, topics] = summaryOf(failing + forecast.unclean, true); count > 0)
-        sentences.append(Text::tr("%Ln partition(s) of %1 would keep failing, as now.", nullptr, count).arg(topics));
+        sentences.append(Text::tr("%Ln partition(s) of %1 would still be failing.", nullptr, count).arg(topics));
     return sentences;
 }
 

@@ -74,7 +74,7 @@ Result<operations::Plan> AlterAcceptance::plan(operations::Context& context) con
         plan.title = Text::tr("Accept the finding %1").arg(finding);
         plan.action = Text::tr("Accept");
         plan.doneText = Text::tr("Accepted the finding %1").arg(finding);
-        plan.headline = Text::tr("The finding stays accepted until it becomes more severe, or touches more than %1.")
+        plan.headline = Text::tr("The finding stays accepted until it becomes more severe, or spreads beyond %1.")
                             .arg(changes::someOf(acceptance->subjects));
     } else {
         plan.title = Text::tr("Reopen the finding %1").arg(finding);
@@ -84,7 +84,7 @@ Result<operations::Plan> AlterAcceptance::plan(operations::Context& context) con
     }
     plan.target = finding;
     plan.lines = {
-        {Text::tr("Accepted for"), before ? before->reason : QString(), acceptance ? acceptance->reason : QString()}};
+        {Text::tr("Reason"), before ? before->reason : QString(), acceptance ? acceptance->reason : QString()}};
     plan.expectation = operations::fingerprint(QStringList{finding} + termsOf(before));
     plan.undo = AlterAcceptance{finding, before};
     plan.undoText = before ? Text::tr("Undo restores the previous acceptance.") : Text::tr("Undo reopens the finding.");

@@ -237,7 +237,7 @@ Result<Checked> findOpenAccess(const Facts& facts) {
 } // namespace
 
 QList<Check> accessChecks() {
-    return {{u"wide-access"_s, Area::Access, Text::tr("wide rights"), findWideAccess},
+    return {{u"wide-access"_s, Area::Access, Text::tr("overly broad access"), findWideAccess},
             {u"open-access"_s, Area::Access, Text::tr("topics that no ACL protects"), findOpenAccess},
             {u"ineffective-acl"_s, Area::Access, Text::tr("ACLs that match nobody"), findIneffectiveAcls},
             {u"acl-without-user"_s, Area::Access, Text::tr("ACLs of missing users"), findAclsWithoutUser},

@@ -216,7 +216,7 @@ Result<Checked> checkSafetyOfWrites(const Facts& facts) {
     const auto isUnsafe = [](const auto& topic) { return topic.minInSync == 1 && topic.fewest >= kSafeReplicas; };
     const auto [inheriting, own] = byOrigin(facts, replicatedWhere(all, isUnsafe), kMinInSyncSetting);
     const QString headline =
-        Text::tr("While the followers lag, a write with acks=all is confirmed by the leader alone.");
+        Text::tr("While the followers lag, a write with acks=all is acknowledged by the leader alone.");
     Checked checked;
     if (!inheriting.isEmpty()) {
         // A higher default must not block the topics that have fewer replicas, or topics that are hidden.
@@ -228,7 +228,7 @@ Result<Checked> checkSafetyOfWrites(const Facts& facts) {
         checked.findings.append(replicationFinding(
             inheriting,
             {u"brokers"_s, Severity::Moderate,
-             Text::tr("%1 can lose confirmed writes: the brokers' min.insync.replicas is 1."), headline},
+             Text::tr("%1 can lose acknowledged writes: the brokers' min.insync.replicas is 1."), headline},
             mayRaiseDefault ? fixOnBrokers(kMinInSyncSetting, QString::number(kSafeMinInSync))
                             : fixByRaisingMinInSync(inheriting)));
     }
@@ -236,7 +236,7 @@ Result<Checked> checkSafetyOfWrites(const Facts& facts) {
         checked.findings.append(
             replicationFinding(own,
                                {u"topics"_s, Severity::Moderate,
-                                Text::tr("%1 can lose confirmed writes: min.insync.replicas is 1."), headline},
+                                Text::tr("%1 can lose acknowledged writes: min.insync.replicas is 1."), headline},
                                fixByRaisingMinInSync(own)));
     return checked;
 }
@@ -253,13 +253,13 @@ Result<Checked> checkUncleanElections(const Facts& facts) {
         checked.findings.append(replicationFinding(
             inheriting,
             {u"brokers"_s, Severity::Moderate,
-             Text::tr("%1 can lose confirmed writes: the brokers allow unclean leader elections."), headline},
+             Text::tr("%1 can lose acknowledged writes: the brokers allow unclean leader elections."), headline},
             fixOnBrokers(kUncleanSetting, u"false"_s)));
     if (!own.isEmpty())
         checked.findings.append(
             replicationFinding(own,
                                {u"topics"_s, Severity::Moderate,
-                                Text::tr("%1 can lose confirmed writes: unclean leader election is on."), headline},
+                                Text::tr("%1 can lose acknowledged writes: unclean leader election is on."), headline},
                                fixOnTopics(own, kUncleanSetting, u"false"_s)));
     return checked;
 }
@@ -272,7 +272,7 @@ QList<Check> availabilityChecks() {
                {u"single-replica"_s, Area::Availability, Text::tr("single replicas"), checkSingleReplicas},
                {u"min-insync-no-room"_s, Area::Availability, Text::tr("topics that need every replica"),
                 checkRoomToStop},
-               {u"min-insync-no-safety"_s, Area::Availability, Text::tr("writes that one replica confirms"),
+               {u"min-insync-no-safety"_s, Area::Availability, Text::tr("writes that one replica acknowledges"),
                 checkSafetyOfWrites},
                {u"unclean-election"_s, Area::Availability, Text::tr("unclean elections"), checkUncleanElections}};
 }

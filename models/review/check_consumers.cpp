@@ -156,7 +156,7 @@ PlainTable exposureTable(const QList<Exposure>& exposures) {
     PlainTable table{{{u"partition"_s, Text::tr("Partition")},
                       {u"unread"_s, Text::tr("Unread"), true},
                       {u"lost"_s, Text::tr("Lost"), true},
-                      {u"shareOfRetention"_s, Text::tr("Of retention"), true}}};
+                      {u"shareOfRetention"_s, Text::tr("Share of retention"), true}}};
     for (const auto& each : exposures) {
         const QString name = client::partitionName(each.partition);
         table.rows.append(
@@ -200,8 +200,9 @@ void describeOvertaking(Finding& finding, const QString& group, const Exposure& 
         finding.sentence =
             Text::tr("%1 is so far behind in %2 that retention.bytes is about to delete unread messages.")
                 .arg(group, worst.partition.topic);
-        finding.evidence.headline = Text::tr("About %1 of one partition are unread, and retention.bytes is %2.")
-                                        .arg(format::bytes(worst.bytes), format::bytes(worst.limits.bytes));
+        finding.evidence.headline =
+            Text::tr("One partition has about %1 of unread messages, and retention.bytes is %2.")
+                .arg(format::bytes(worst.bytes), format::bytes(worst.limits.bytes));
     }
 }
 
@@ -312,10 +313,11 @@ Result<Checked> checkAbandonedGroups(const Facts& facts) {
     const auto count = static_cast<int>(deletions.size());
     const QString period = format::duration(kAbandonedAfterMs);
     finding.sentence =
-        count == 1 ? Text::tr("%1 has no members, and has read nothing from the last %2.")
-                         .arg(finding.subjects.first(), period)
-                   : Text::tr("%Ln group(s) have no members, and have read nothing from the last %1.", nullptr, count)
-                         .arg(period);
+        count == 1
+            ? Text::tr("%1 has no members, and has read no message written in the last %2.")
+                  .arg(finding.subjects.first(), period)
+            : Text::tr("%Ln group(s) have no members, and have read no message written in the last %1.", nullptr, count)
+                  .arg(period);
     finding.evidence.headline = Text::tr("An abandoned group shows as lag, and makes its topics look read.");
     finding.fix = {count == 1 ? Text::tr("Delete the group.") : Text::tr("Delete the groups."),
                    count == 1 ? Text::tr("Delete group") : Text::tr("Delete groups"),

@@ -118,7 +118,7 @@ std::optional<DiskRemedy> remedyByLimiting(const Facts& facts, QList<StoredTopic
 }
 
 PlainTable growthColumns(const QString& title) {
-    return {{{u"topic"_s, title}, {u"bytes"_s, Text::tr("Size"), true}, {u"perDay"_s, Text::tr("A day"), true}}};
+    return {{{u"topic"_s, title}, {u"bytes"_s, Text::tr("Size"), true}, {u"perDay"_s, Text::tr("Per day"), true}}};
 }
 
 Evidence growthEvidence(const Volume& volume, const Growths& growths) {
@@ -171,15 +171,15 @@ void wordFillingDisks(Finding& finding, const FillingDisks& filling) {
     const auto& first = filling.volumes.first();
     const QString broker = QString::number(first.brokers.first());
     if (filling.volumes.size() > 1)
-        finding.sentence = Text::tr("Broker %1's disk is full in %2, and %Ln other disk(s) within a month.", nullptr,
-                                    static_cast<int>(filling.volumes.size() - 1))
+        finding.sentence = Text::tr("Broker %1's disk will be full in %2, and %Ln other disk(s) within a month.",
+                                    nullptr, static_cast<int>(filling.volumes.size() - 1))
                                .arg(broker, finding.doubted);
     else if (first.brokers.size() > 1)
-        finding.sentence = Text::tr("The disk that %Ln broker(s) share is full in %1.", nullptr,
+        finding.sentence = Text::tr("The disk that %Ln broker(s) share will be full in %1.", nullptr,
                                     static_cast<int>(first.brokers.size()))
                                .arg(finding.doubted);
     else
-        finding.sentence = Text::tr("Broker %1's disk is full in %2.").arg(broker, finding.doubted);
+        finding.sentence = Text::tr("Broker %1's disk will be full in %2.").arg(broker, finding.doubted);
 }
 
 /// The same topics usually fill several disks, so all disks are one finding.
@@ -201,10 +201,11 @@ Result<Checked> checkFillingDisks(const Facts& facts) {
 
     const auto& first = filling.volumes.first();
     const auto past = pastOf(first, facts);
-    Finding finding{.severity = filling.days <= kSevereFullDays ? Severity::Severe : Severity::Moderate,
-                    .certainty = past.certainty,
-                    .evidence = growthEvidence(first, growths),
-                    .fix = {Text::tr("Enlarge the disk, add brokers, or keep less of what grows.")}};
+    Finding finding{
+        .severity = filling.days <= kSevereFullDays ? Severity::Severe : Severity::Moderate,
+        .certainty = past.certainty,
+        .evidence = growthEvidence(first, growths),
+        .fix = {Text::tr("Enlarge the disk, add brokers, or shorten the retention of the growing topics.")}};
     wordFillingDisks(finding, filling);
     Forecast forecast{past.shares,
                       expectedShares(first, growths, facts.nowMs, filling.days),

@@ -295,7 +295,7 @@ Result<Checked> checkNumberOfRacks(const Facts& facts) {
             losesQuorum
                 ? Text::tr("Stopping %1 would lose the quorum or block writes.").arg(named)
                 : Text::tr("Stopping %1 would block writes to %2.").arg(named, topicsText(exposure.unavoidableTopics)),
-        .evidence = {Text::tr("The brokers stand in too few racks, so moving replicas does not help."),
+        .evidence = {Text::tr("The brokers are in too few racks, so moving replicas does not help."),
                      damageTable({u"rack"_s, Text::tr("Rack")}, exposure.unavoidable)},
         .fix = {Text::tr("Spread the brokers and the controllers evenly over at least three racks.")}};
     for (const auto& rack : exposure.unavoidable.keys())

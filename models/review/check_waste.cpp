@@ -36,7 +36,8 @@ Fix idleTopicsFix(const QList<operations::Change>& deletions) {
 }
 
 /// Fills in the sentence and the headline, once the subjects are known.
-void wordIdleTopics(Finding& finding, int days, const QString& size) {
+void wordIdleTopics(Finding& finding, int days, std::optional<qint64> bytes) {
+    const QString size = bytes ? format::bytes(*bytes) : Text::tr("size unknown");
     const auto count = static_cast<int>(finding.subjects.size());
     finding.doubted = count == 1 ? Text::tr("no group reads it") : Text::tr("no group reads them");
     finding.sentence = count == 1
@@ -44,7 +45,8 @@ void wordIdleTopics(Finding& finding, int days, const QString& size) {
                                  .arg(finding.subjects.first(), size, format::count(days), finding.doubted)
                            : Text::tr("%Ln topic(s) (%1) have had no message for %2 days, and %3.", nullptr, count)
                                  .arg(size, format::count(days), finding.doubted);
-    finding.evidence.headline = Text::tr("Deleting would free %1 on all replicas.").arg(size);
+    finding.evidence.headline = bytes ? Text::tr("Deleting would free %1 on all replicas.").arg(size)
+                                      : Text::tr("Deleting would free space on all replicas.");
 }
 
 Result<Checked> checkIdleTopics(const Facts& facts) {
@@ -52,7 +54,7 @@ Result<Checked> checkIdleTopics(const Facts& facts) {
         return std::unexpected(facts.groups ? facts.topicSettings.error() : facts.groups.error());
     if (!facts.groupVisibility.isExact())
         return fail(ErrorCode::Refused, {}, facts.groupVisibility.reason);
-    Finding finding{.certainty = Certainty::atMost(Text::tr("Kafka does not tell about consumers without a group")),
+    Finding finding{.certainty = Certainty::atMost(Text::tr("Kafka does not report consumers without a group")),
                     .evidence = {.table = {{{u"topic"_s, Text::tr("Topic")},
                                             {u"idle"_s, Text::tr("Last write"), true},
                                             {u"bytes"_s, Text::tr("All replicas"), true}}}}};
@@ -82,7 +84,7 @@ Result<Checked> checkIdleTopics(const Facts& facts) {
     if (finding.subjects.isEmpty())
         return checked;
     wordIdleTopics(finding, static_cast<int>((facts.nowMs - newestMs) / kStorageDayMs),
-                   facts.directories ? format::bytes(bytes) : Text::tr("an unknown size"));
+                   facts.directories ? std::optional(bytes) : std::nullopt);
     finding.fix = idleTopicsFix(deletions);
     checked.findings.append(finding);
     return checked;

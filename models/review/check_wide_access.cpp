@@ -49,7 +49,7 @@ public:
             }
     }
 
-    /// `wide` are the wide ACLs of one principal. It returns nothing if they would take too many replacements.
+    /// `wide` are the broad ACLs of one principal. It returns nothing if they would take too many replacements.
     [[nodiscard]] std::optional<QList<AclRule>> replacementsOf(const QList<AclRule>& wide) const {
         std::set<AclRule> kept;
         for (const auto& rule : wide) {
@@ -128,12 +128,12 @@ private:
 
     const Facts& m_facts;
     const AccessFacts& m_acls;
-    access::Evaluator m_narrow; ///< It lacks the wide ACLs of all principals.
+    access::Evaluator m_narrow; ///< It lacks the broad ACLs of all principals.
     QStringList m_written;
     QHash<QString, std::set<std::pair<AclResource, QString>>> m_read; ///< What each principal may be reading.
 };
 
-/// "every right on every Topic", "Write on Topic orders, and 2 more wide rights"
+/// "every right on every Topic", "Write on Topic orders, and 2 more broad permissions"
 QString wideRightsText(const QList<AclRule>& wide) {
     const AclRule& worst = *std::ranges::min_element(wide, {}, [](const AclRule& rule) {
         return std::tuple(rule.operation != AclOperation::All, rule.operation == AclOperation::Read, rule.resource);
@@ -143,19 +143,20 @@ QString wideRightsText(const QList<AclRule>& wide) {
                              : Text::tr("%1 on %2").arg(access::nameOf(worst.operation), access::resourceText(worst));
     return wide.size() == 1
                ? text
-               : Text::tr("%1, and %n more wide right(s)", nullptr, static_cast<int>(wide.size() - 1)).arg(text);
+               : Text::tr("%1, and %n more broad permission(s)", nullptr, static_cast<int>(wide.size() - 1)).arg(text);
 }
 
 Fix narrowingFix(const QList<AclRule>& wide, const std::optional<QList<AclRule>>& replacements) {
     if (!replacements)
-        return {Text::tr("Give each client the ACLs for its own topics, and then delete the wide ones. Kafka does not "
+        return {Text::tr("Give each client the ACLs for its own topics, and then delete the broad ones. Kafka does not "
                          "say which clients rely on them.")};
     const auto count = static_cast<int>(replacements->size());
-    return {count == 0 ? Text::tr("Delete the wide ACLs. No group relies on them, and no topic that was written in the "
-                                  "last day is left without a writer.")
-                       : Text::tr("Replace the wide ACLs with %n narrower one(s), for what groups read and what was "
-                                  "written in the last day.",
-                                  nullptr, count),
+    return {count == 0
+                ? Text::tr("Delete the broad ACLs. No group relies on them, and no topic that was written in the "
+                           "last day is left without a writer.")
+                : Text::tr("Replace the broad ACLs with %n narrower one(s), for what groups read and what was "
+                           "written in the last day.",
+                           nullptr, count),
             Text::tr("Narrow access"), access::AlterAcls{*replacements, wide}};
 }
 

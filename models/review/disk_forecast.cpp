@@ -193,7 +193,7 @@ VolumePast pastOf(const Volume& volume, const Facts& facts) {
         const double toldPerDay = reconstructedGain(volume, facts, kMeasuredDaysMin) / kMeasuredDaysMin;
         if (std::abs(measuredPerDay - toldPerDay) > kDeviationMax * toldPerDay)
             past.certainty =
-                Certainty::atLeast(Text::tr("Samsa has measured another growth than the messages' timestamps tell"));
+                Certainty::atLeast(Text::tr("the measured growth differs from what the messages' timestamps suggest"));
     }
     past.shares.append({facts.nowMs, shareWith(volume, 0)});
     return past;

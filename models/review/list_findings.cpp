@@ -34,7 +34,7 @@ PlainTable findingTable(const QList<Finding>& findings, const operations::Cluste
                       {u"evidence"_s, Text::tr("Evidence")},
                       {u"found"_s, Text::tr("Found")},
                       {u"accepted"_s, {}},
-                      {u"reason"_s, Text::tr("Accepted for")},
+                      {u"reason"_s, Text::tr("Reason")},
                       {u"fix"_s, Text::tr("Fix")},
                       {u"command"_s, Text::tr("Command")}}};
     for (const auto& finding : findings)

@@ -251,7 +251,7 @@ Result<operations::Change> makePromote(const operations::Arguments& arguments, o
     if (change.name.isEmpty())
         return fail(ErrorCode::Invalid, u"NAME"_s, Text::tr("it needs a value"));
     if (arguments.has(u"resource"_s) && (change.kind != Kind::Acls || change.resource.isEmpty()))
-        return fail(ErrorCode::Invalid, u"--resource"_s, Text::tr("it needs a value, and --kind acls"));
+        return fail(ErrorCode::Invalid, u"--resource"_s, Text::tr("it needs a value, and applies only to --kind acls"));
     if (arguments.integer(u"replicas"_s, 1) < 1)
         return fail(ErrorCode::Invalid, u"--replicas"_s, Text::tr("it must be at least 1"));
     if (change.kind != Kind::Topics && (change.withSchemas || change.withAcls || change.prune || change.replicas > 0))

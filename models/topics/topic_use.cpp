@@ -14,7 +14,7 @@
 namespace models::topics {
 namespace {
 
-constexpr qint64 kFormatOffsetsBack = 8;   ///< The last offsets may be transaction markers or tombstones.
+constexpr qint64 kFormatOffsetsBack = 8; ///< The last offsets may be transaction markers or tombstones.
 constexpr int kFormatRecords = 4;
 constexpr std::chrono::seconds kSchemaWait{10}; ///< For the schemas of all topics together.
 

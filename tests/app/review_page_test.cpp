@@ -144,7 +144,7 @@ private slots:
         Rig::attempt([](Rig& rig) {
             const QString key = openMadeUpReview(rig);
             QCOMPARE(subTabCount(rig, key), u"22"_s);
-            UNTIL(focusedName() == u"Severe: Broker 3's disk is full in about 9 days.");
+            UNTIL(focusedName() == u"Severe: Broker 3's disk will be full in about 9 days.");
             REQUIRE(QApplication::focusWidget()->accessibleDescription().contains(u"the growth is that of one day"));
             REQUIRE(tests::CountingUser::has(rig.text(), u"^Disks$"_s));
             REQUIRE(rig.text().contains(u"It gains 40 GB a day") && rig.text().contains(u"may not read them"));

@@ -146,7 +146,7 @@ void ComparePage::showChoices() {
         return;
     m_states->state()->showEmpty(names.isEmpty() ? tr("There is no other cluster") : tr("No cluster is chosen"),
                                  names.isEmpty() ? tr("Add a connection, or start a local cluster.")
-                                                 : tr("Choose the cluster that has what this one should get."),
+                                                 : tr("Choose a cluster to compare this one with."),
                                  nullptr, u"cluster"_s);
 }
 

@@ -23,7 +23,7 @@ inline models::review::Finding madeUpDiskFinding(const QString& topic, qint64 no
             .key = u"broker-3"_s,
             .severity = models::review::Severity::Severe,
             .subjects = {u"broker 3"_s},
-            .sentence = u"Broker 3's disk is full in about 9 days."_s,
+            .sentence = u"Broker 3's disk will be full in about 9 days."_s,
             .certainty = models::Certainty::atMost(u"the growth is that of one day"_s),
             .doubted = u"about 9 days"_s,
             .evidence = {u"It gains 40 GB a day, and has 360 GB left."_s, growth, forecast},
