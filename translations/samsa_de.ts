@@ -165,6 +165,8 @@
     <translation>Alle Namen sind Präfixe. Ohne diese Option ist orders-* ein Präfix, und * steht für alle.</translation></message>
   <message><source>Allow</source>
     <translation>Erlauben</translation></message>
+  <message><source>An ACL comes back that matches nobody: %1.</source>
+    <translation>Es wird eine ACL wiederhergestellt, die auf niemanden zutrifft: %1.</translation></message>
   <message><source>Can be undone.</source>
     <translation>Kann rückgängig gemacht werden.</translation></message>
   <message><source>Can be undone. That also deletes the login.</source>
@@ -391,8 +393,8 @@
     <translation>Die Operation auf jeder der Ressourcen.</translation></message>
   <message><source>The operation to check. By default, each one.</source>
     <translation>Die zu prüfende Operation. Standardmäßig jede.</translation></message>
-  <message numerus="yes"><source>The other names have %n more answer(s).</source>
-    <translation><numerusform>Für die übrigen Namen gibt es %n weitere Antwort.</numerusform><numerusform>Für die übrigen Namen gibt es %n weitere Antworten.</numerusform></translation></message>
+  <message numerus="yes"><source>The other names fall into %n more case(s).</source>
+    <translation><numerusform>Für die übrigen Namen gibt es %n weiteren Fall.</numerusform><numerusform>Für die übrigen Namen gibt es %n weitere Fälle.</numerusform></translation></message>
   <message><source>The password and the certificate are deleted.</source>
     <translation>Das Passwort und das Zertifikat werden gelöscht.</translation></message>
   <message><source>The password is deleted.</source>
@@ -433,6 +435,8 @@
     <translation>Dies ist die erste ACL für %1. Wenn die Broker mit allow.everyone.if.no.acl.found=true laufen, verlieren alle anderen den Zugriff.</translation></message>
   <message><source>This is the first ACL for %1. The brokers allow everyone only where no ACL exists, so everyone else loses access, except super users.</source>
     <translation>Dies ist die erste ACL für %1. Die Broker lassen nur dort alle zu, wo es keine ACL gibt. Alle anderen außer Superusern verlieren daher den Zugriff.</translation></message>
+  <message><source>This is the last ACL for %1. If the brokers run with allow.everyone.if.no.acl.found=true, everyone gains access.</source>
+    <translation>Dies ist die letzte ACL für %1. Laufen die Broker mit allow.everyone.if.no.acl.found=true, erhalten alle Zugriff.</translation></message>
   <message><source>This is the last ACL for %1. The brokers allow everyone where no ACL exists, so everyone gains access.</source>
     <translation>Dies ist die letzte ACL für %1. Die Broker geben allen Zugriff, wo keine ACL existiert, daher erhalten alle Zugriff.</translation></message>
   <message><source>This principal does not log in with a password.</source>
@@ -557,6 +561,10 @@
     <translation>es fehlt weder eine ACL noch eine Anmeldung</translation></message>
   <message><source>no ACL was specified</source>
     <translation>es wurde keine ACL angegeben</translation></message>
+  <message><source>no certificate's name has “%1” in Kafka, which writes CN, OU, O, L, ST, C, STREET, DC and UID in capitals, and other attributes by their number</source>
+    <translation>in Kafka enthält kein Zertifikatsname „%1“; Kafka schreibt CN, OU, O, L, ST, C, STREET, DC und UID groß und andere Attribute als Nummer</translation></message>
+  <message><source>no client has the address %1; the host * stands for all</source>
+    <translation>kein Client hat die Adresse %1; der Host * steht für alle</translation></message>
   <message><source>no client is “%1”, because all principals of this cluster begin with User:</source>
     <translation>kein Client heißt „%1“, weil alle Principals dieses Clusters mit User: beginnen</translation></message>
   <message><source>no login</source>
@@ -2105,6 +2113,8 @@
     <translation>Einen nicht mehr genutzten Speicherort nicht länger überwachen</translation></message>
   <message><source>Take only these topics, such as orders, pay*.</source>
     <translation>Nur diese Topics übernehmen, etwa orders, pay*.</translation></message>
+  <message><source>The ACL “%1” cannot work here, and is left out: %2.</source>
+    <translation>Die ACL „%1“ kann hier nicht wirken und wird ausgelassen: %2.</translation></message>
   <message><source>The ACLs could not be read, and are not in the backup.</source>
     <translation>Die ACLs konnten nicht gelesen werden und sind nicht in der Sicherung.</translation></message>
   <message><source>The ID of a point. The default is the newest one.</source>
@@ -3071,6 +3081,8 @@
     <translation>Samsa prüft noch und hat bisher kein Problem gefunden.</translation></message>
   <message><source>Start</source>
     <translation>Starten</translation></message>
+  <message><source>Stopped group</source>
+    <translation>Gestoppte Gruppe</translation></message>
   <message><source>The last review was on %1.</source>
     <translation>Letzte Prüfung: %1.</translation></message>
   <message><source>This computer</source>
@@ -11188,12 +11200,12 @@
     <translation><numerusform>%Ln Verschiebung nicht gestartet</numerusform><numerusform>%Ln Verschiebungen nicht gestartet</numerusform></translation></message>
   <message numerus="yes"><source>%Ln partition(s) of %1 would go offline.</source>
     <translation><numerusform>%Ln Partition von %1 würde offline gehen.</numerusform><numerusform>%Ln Partitionen von %1 würden offline gehen.</numerusform></translation></message>
-  <message numerus="yes"><source>%Ln partition(s) of %1 would keep failing, as now.</source>
-    <translation><numerusform>%Ln Partition von %1 bliebe wie jetzt gestört.</numerusform><numerusform>%Ln Partitionen von %1 blieben wie jetzt gestört.</numerusform></translation></message>
   <message numerus="yes"><source>%Ln partition(s) of %1 would lose messages in an unclean election.</source>
     <translation><numerusform>%Ln Partition von %1 würde durch die Wahl eines nicht synchronen Leaders Nachrichten verlieren.</numerusform><numerusform>%Ln Partitionen von %1 würden durch die Wahl nicht synchroner Leader Nachrichten verlieren.</numerusform></translation></message>
   <message numerus="yes"><source>%Ln partition(s) of %1 would refuse writes with acks=all.</source>
     <translation><numerusform>%Ln Partition von %1 würde Schreibvorgänge mit acks=all ablehnen.</numerusform><numerusform>%Ln Partitionen von %1 würden Schreibvorgänge mit acks=all ablehnen.</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln partition(s) of %1 would still be failing.</source>
+    <translation><numerusform>%Ln Partition von %1 bliebe weiterhin gestört.</numerusform><numerusform>%Ln Partitionen von %1 blieben weiterhin gestört.</numerusform></translation></message>
   <message numerus="yes"><source>%Ln partition(s) will stop moving.</source>
     <translation><numerusform>Die Verschiebung von %Ln Partition wird abgebrochen.</numerusform><numerusform>Die Verschiebung von %Ln Partitionen wird abgebrochen.</numerusform></translation></message>
   <message numerus="yes"><source>%Ln replica(s)</source>
@@ -16715,15 +16727,17 @@
     <translation>%1 (%2) hat seit %3 Tagen keine Nachricht erhalten, und %4.</translation></message>
   <message><source>%1 (in part)</source>
     <translation>%1 (teilweise)</translation></message>
+  <message><source>%1 This leaves out what you accepted: %2.</source>
+    <translation>%1 Ausgenommen ist, was Sie akzeptiert haben: %2.</translation></message>
   <message><source>%1 brokers never compact, because their log cleaners are off.</source>
     <translation>%1 Broker führen nie eine Compaction aus, weil ihre Log Cleaner ausgeschaltet sind.</translation></message>
-  <message><source>%1 can lose confirmed writes: min.insync.replicas is 1.</source>
+  <message><source>%1 can lose acknowledged writes: min.insync.replicas is 1.</source>
     <translation>Bei %1 können bestätigte Nachrichten verloren gehen: min.insync.replicas ist 1.</translation></message>
-  <message><source>%1 can lose confirmed writes: the brokers allow unclean leader elections.</source>
+  <message><source>%1 can lose acknowledged writes: the brokers allow unclean leader elections.</source>
     <translation>Bei %1 können bestätigte Nachrichten verloren gehen: Die Broker erlauben die Wahl nicht synchroner Leader.</translation></message>
-  <message><source>%1 can lose confirmed writes: the brokers' min.insync.replicas is 1.</source>
+  <message><source>%1 can lose acknowledged writes: the brokers' min.insync.replicas is 1.</source>
     <translation>Bei %1 können bestätigte Nachrichten verloren gehen: min.insync.replicas der Broker ist 1.</translation></message>
-  <message><source>%1 can lose confirmed writes: unclean leader election is on.</source>
+  <message><source>%1 can lose acknowledged writes: unclean leader election is on.</source>
     <translation>Bei %1 können bestätigte Nachrichten verloren gehen: Die Wahl nicht synchroner Leader ist eingeschaltet.</translation></message>
   <message><source>%1 could not be read (%2)</source>
     <translation>Samsa konnte %1 nicht lesen (%2)</translation></message>
@@ -16737,7 +16751,7 @@
     <translation>%1 hat ACLs, aber keine Anmeldung.</translation></message>
   <message><source>%1 has lost its place in %2, so it may skip the remaining messages when it starts.</source>
     <translation>%1 hat die Position in %2 verloren und überspringt daher beim Start möglicherweise die verbliebenen Nachrichten.</translation></message>
-  <message><source>%1 has no members, and has read nothing from the last %2.</source>
+  <message><source>%1 has no members, and has read no message written in the last %2.</source>
     <translation>%1 hat keine Mitglieder und hat keine Nachricht der letzten %2 gelesen.</translation></message>
   <message><source>%1 has only one replica.</source>
     <translation>%1 hat nur ein Replikat.</translation></message>
@@ -16755,13 +16769,13 @@
     <translation>%1 auf %2</translation></message>
   <message><source>%1 topics are hardly ever compacted, because of %2.</source>
     <translation>Bei %1 Topics läuft die Compaction wegen %2 fast nie.</translation></message>
-  <message numerus="yes"><source>%1, and %n more wide right(s)</source>
+  <message numerus="yes"><source>%1, and %n more broad permission(s)</source>
     <translation><numerusform>%1 und %n weiteres weitreichendes Recht</numerusform><numerusform>%1 und %n weitere weitreichende Rechte</numerusform></translation></message>
   <message><source>%1, because %2</source>
     <translation>%1 (Grund: %2)</translation></message>
   <message><source>%1: %2</source>
     <translation>%1: %2</translation></message>
-  <message numerus="yes"><source>%Ln group(s) have no members, and have read nothing from the last %1.</source>
+  <message numerus="yes"><source>%Ln group(s) have no members, and have read no message written in the last %1.</source>
     <translation><numerusform>%Ln Gruppe hat keine Mitglieder und hat keine Nachricht der letzten %1 gelesen.</numerusform><numerusform>%Ln Gruppen haben keine Mitglieder und haben keine Nachricht der letzten %1 gelesen.</numerusform></translation></message>
   <message numerus="yes"><source>%Ln other topic(s)</source>
     <translation><numerusform>%Ln weiteres Topic</numerusform><numerusform>%Ln weitere Topics</numerusform></translation></message>
@@ -16779,14 +16793,16 @@
     <translation><numerusform>%n weiterer Prüfpunkt</numerusform><numerusform>%n weitere Prüfpunkte</numerusform></translation></message>
   <message numerus="yes"><source>%n topic(s) have ACLs, but do not exist.</source>
     <translation><numerusform>%n Topic hat ACLs, existiert aber nicht.</numerusform><numerusform>%n Topics haben ACLs, existieren aber nicht.</numerusform></translation></message>
-  <message><source>A day</source>
-    <translation>Pro Tag</translation></message>
+  <message><source>A hanging transaction stops compaction in %1.</source>
+    <translation>Eine hängende Transaktion hält die Compaction in %1 auf.</translation></message>
   <message><source>A new topic with such a name would be open to these principals.</source>
     <translation>Ein neues Topic mit einem solchen Namen stünde diesen Principals offen.</translation></message>
   <message><source>A partition is offline while its broker is stopped, and lost with that broker's disk.</source>
     <translation>Eine Partition ist offline, solange ihr Broker gestoppt ist, und geht mit dessen Datenträger verloren.</translation></message>
   <message><source>A sample of the newest messages shrinks by more than half with zstd.</source>
     <translation>Eine Stichprobe der neuesten Nachrichten schrumpft mit zstd um mehr als die Hälfte.</translation></message>
+  <message><source>A timestamp in the future stops retention in %1.</source>
+    <translation>Ein Zeitstempel in der Zukunft hält die Retention in %1 auf.</translation></message>
   <message><source>ACL</source>
     <translation>ACL</translation></message>
   <message><source>ACLs of missing topics</source>
@@ -16795,8 +16811,10 @@
     <translation>ACLs fehlender Benutzer</translation></message>
   <message><source>ACLs that match nobody</source>
     <translation>ACLs, die auf niemanden passen</translation></message>
-  <message><source>About %1 of one partition are unread, and retention.bytes is %2.</source>
-    <translation>Etwa %1 einer Partition sind ungelesen, und retention.bytes ist %2.</translation></message>
+  <message numerus="yes"><source>Abort %Ln transaction(s).</source>
+    <translation><numerusform>Brechen Sie %Ln Transaktion ab.</numerusform><numerusform>Brechen Sie %Ln Transaktionen ab.</numerusform></translation></message>
+  <message><source>Abort transaction</source>
+    <translation>Transaktion abbrechen</translation></message>
   <message><source>Accept</source>
     <translation>Akzeptieren</translation></message>
   <message><source>Accept a finding of the last review</source>
@@ -16807,8 +16825,6 @@
     <translation>Befund %1 akzeptieren</translation></message>
   <message><source>Accepted findings</source>
     <translation>Akzeptierte Befunde</translation></message>
-  <message><source>Accepted for</source>
-    <translation>Begründung</translation></message>
   <message><source>Accepted on %1: %2</source>
     <translation>Akzeptiert am %1: %2</translation></message>
   <message><source>Accepted the finding %1</source>
@@ -16831,6 +16847,10 @@
     <translation>Alle Replikate</translation></message>
   <message><source>An abandoned group shows as lag, and makes its topics look read.</source>
     <translation>Eine verlassene Gruppe erscheint als Lag und lässt ihre Topics gelesen aussehen.</translation></message>
+  <message><source>An abort discards the transaction's messages, even if it was committed in other partitions.</source>
+    <translation>Ein Abbruch verwirft die Nachrichten der Transaktion, auch wenn sie in anderen Partitionen committet wurde.</translation></message>
+  <message><source>An idle topic may be an archive, or have a consumer without a group. Kafka reports neither.</source>
+    <translation>Ein ruhendes Topic kann ein Archiv sein oder einen Consumer ohne Gruppe haben. Kafka meldet beides nicht.</translation></message>
   <message><source>Availability</source>
     <translation>Verfügbarkeit</translation></message>
   <message><source>Blocked</source>
@@ -16845,9 +16865,9 @@
     <translation>Broker %1 ist ausgefallen oder im Rückstand.</translation></message>
   <message><source>Broker %1 never compacts, because its log cleaner is off.</source>
     <translation>Broker %1 führt nie eine Compaction aus, weil sein Log Cleaner ausgeschaltet ist.</translation></message>
-  <message numerus="yes"><source>Broker %1's disk is full in %2, and %Ln other disk(s) within a month.</source>
+  <message numerus="yes"><source>Broker %1's disk will be full in %2, and %Ln other disk(s) within a month.</source>
     <translation><numerusform>Der Datenträger von Broker %1 ist in %2 voll, %Ln weiterer innerhalb eines Monats.</numerusform><numerusform>Der Datenträger von Broker %1 ist in %2 voll, %Ln weitere innerhalb eines Monats.</numerusform></translation></message>
-  <message><source>Broker %1's disk is full in %2.</source>
+  <message><source>Broker %1's disk will be full in %2.</source>
     <translation>Der Datenträger von Broker %1 ist in %2 voll.</translation></message>
   <message><source>Change settings</source>
     <translation>Einstellungen ändern</translation></message>
@@ -16855,6 +16875,8 @@
     <translation>Befehl</translation></message>
   <message><source>Compacted topics keep every old value there.</source>
     <translation>Topics mit Compaction behalten dort jeden alten Wert.</translation></message>
+  <message><source>Compaction will remove old values that the present settings keep, perhaps on purpose.</source>
+    <translation>Die Compaction wird alte Werte entfernen, die die jetzigen Einstellungen vielleicht absichtlich aufbewahren.</translation></message>
   <message><source>Compress</source>
     <translation>Komprimieren</translation></message>
   <message><source>Compressed</source>
@@ -16869,8 +16891,6 @@
     <translation><numerusform>Korrigieren Sie %n Verbot. Die Clients, für die es gedacht war, werden dann abgewiesen.</numerusform><numerusform>Korrigieren Sie %n Verbote. Die Clients, für die sie gedacht waren, werden dann abgewiesen.</numerusform></translation></message>
   <message><source>Correct ACLs</source>
     <translation>ACLs korrigieren</translation></message>
-  <message numerus="yes"><source>Delete %Ln topic(s), unless a consumer without a group needs the messages.</source>
-    <translation><numerusform>Löschen Sie %Ln Topic, sofern kein Consumer ohne Gruppe die Nachrichten braucht.</numerusform><numerusform>Löschen Sie %Ln Topics, sofern kein Consumer ohne Gruppe die Nachrichten braucht.</numerusform></translation></message>
   <message numerus="yes"><source>Delete %n ACL(s).</source>
     <translation><numerusform>Löschen Sie %n ACL.</numerusform><numerusform>Löschen Sie %n ACLs.</numerusform></translation></message>
   <message><source>Delete ACLs</source>
@@ -16879,22 +16899,28 @@
     <translation>Gruppe löschen</translation></message>
   <message><source>Delete groups</source>
     <translation>Gruppen löschen</translation></message>
+  <message><source>Delete the broad ACLs. No group relies on them, and no topic that was written in the last day is left without a writer.</source>
+    <translation>Löschen Sie die weitreichenden ACLs. Keine Gruppe ist auf sie angewiesen, und kein Topic, in das in den letzten 24 Stunden geschrieben wurde, bleibt ohne Schreibberechtigten.</translation></message>
   <message><source>Delete the group.</source>
     <translation>Löschen Sie die Gruppe.</translation></message>
   <message><source>Delete the groups.</source>
     <translation>Löschen Sie die Gruppen.</translation></message>
-  <message><source>Delete the wide ACLs. No group relies on them, and no topic that was written in the last day is left without a writer.</source>
-    <translation>Löschen Sie die weitreichenden ACLs. Keine Gruppe ist auf sie angewiesen, und kein Topic, in das in den letzten 24 Stunden geschrieben wurde, bleibt ohne Schreibberechtigten.</translation></message>
+  <message><source>Delete the topic, unless a consumer without a group needs the messages.</source>
+    <translation>Löschen Sie das Topic, sofern kein Consumer ohne Gruppe die Nachrichten braucht.</translation></message>
+  <message><source>Delete the topics, unless a consumer without a group needs the messages.</source>
+    <translation>Löschen Sie die Topics, sofern kein Consumer ohne Gruppe die Nachrichten braucht.</translation></message>
   <message><source>Delete topic</source>
     <translation>Topic löschen</translation></message>
   <message><source>Delete topics</source>
     <translation>Topics löschen</translation></message>
   <message><source>Deleting would free %1 on all replicas.</source>
     <translation>Das Löschen würde auf allen Replikaten zusammen %1 freigeben.</translation></message>
+  <message><source>Deleting would free space on all replicas.</source>
+    <translation>Das Löschen gäbe auf allen Replikaten Platz frei.</translation></message>
   <message><source>Disks</source>
     <translation>Datenträger</translation></message>
-  <message><source>Enlarge the disk, add brokers, or keep less of what grows.</source>
-    <translation>Vergrößern Sie den Datenträger, fügen Sie Broker hinzu, oder bewahren Sie von den wachsenden Topics weniger auf.</translation></message>
+  <message><source>Enlarge the disk, add brokers, or shorten the retention of the growing topics.</source>
+    <translation>Vergrößern Sie den Datenträger, fügen Sie Broker hinzu, oder verkürzen Sie die Retention der wachsenden Topics.</translation></message>
   <message><source>Every user has %1.</source>
     <translation>Jeder Benutzer hat %1.</translation></message>
   <message><source>Every user may read, write and delete %1.</source>
@@ -16913,16 +16939,16 @@
     <translation>Einen Befund beheben</translation></message>
   <message><source>Found</source>
     <translation>Gefunden</translation></message>
-  <message><source>Give %1 %2 replicas, and let writes go on without one of them.</source>
-    <translation>Erhöhen Sie die Zahl der Replikate von %1 auf %2, und erlauben Sie das Schreiben auch dann, wenn eines fehlt.</translation></message>
-  <message><source>Give %1 %2 replicas.</source>
-    <translation>Erhöhen Sie die Zahl der Replikate von %1 auf %2.</translation></message>
+  <message><source>Give %1 other ACLs before you delete these. Where none is left, allow.everyone.if.no.acl.found can let everyone in.</source>
+    <translation>Geben Sie %1 andere ACLs, bevor Sie diese löschen. Wo keine übrig bleibt, kann allow.everyone.if.no.acl.found allen den Zugriff erlauben.</translation></message>
   <message><source>Give each client its ACLs, and then turn off allow.everyone.if.no.acl.found.</source>
     <translation>Geben Sie jedem Client seine ACLs, und schalten Sie dann allow.everyone.if.no.acl.found aus.</translation></message>
-  <message><source>Give each client the ACLs for its own topics, and then delete the wide ones. Kafka does not say which clients rely on them.</source>
+  <message><source>Give each client the ACLs for its own topics, and then delete the broad ones. Kafka does not say which clients rely on them.</source>
     <translation>Geben Sie jedem Client die ACLs für seine eigenen Topics, und löschen Sie dann die weitreichenden. Kafka meldet nicht, welche Clients auf sie angewiesen sind.</translation></message>
   <message><source>Group</source>
     <translation>Gruppe</translation></message>
+  <message numerus="yes"><source>Hanging transactions stop compaction in %Ln topic(s).</source>
+    <translation><numerusform>Hängende Transaktionen halten die Compaction in %Ln Topic auf.</numerusform><numerusform>Hängende Transaktionen halten die Compaction in %Ln Topics auf.</numerusform></translation></message>
   <message><source>ID</source>
     <translation>ID</translation></message>
   <message><source>If the in-sync replicas fail, one that lags becomes the leader, and what it lacks is lost.</source>
@@ -16939,7 +16965,7 @@
     <translation>Ihre nächste Nachricht ist %1 alt, und retention.ms ist %2.</translation></message>
   <message><source>Its next message is at least %1 old, and retention.ms is %2.</source>
     <translation>Ihre nächste Nachricht ist mindestens %1 alt, und retention.ms ist %2.</translation></message>
-  <message><source>Kafka does not tell about consumers without a group</source>
+  <message><source>Kafka does not report consumers without a group</source>
     <translation>Kafka meldet keine Consumer ohne Gruppe</translation></message>
   <message><source>Kafka stores such an ACL without complaint, and never applies it.</source>
     <translation>Kafka speichert eine solche ACL anstandslos, wendet sie aber nie an.</translation></message>
@@ -16965,12 +16991,14 @@
     <translation>Begrenzen Sie jede Partition auf mindestens das Doppelte ihrer jetzigen Größe. Jetzt wird nichts gelöscht.</translation></message>
   <message><source>Limit the size</source>
     <translation>Größe begrenzen</translation></message>
-  <message><source>Lists the trouble that has not happened yet, worst first, and changes nothing. It exits with 3 if a severe finding is not accepted.</source>
-    <translation>Listet die Probleme auf, die noch nicht eingetreten sind, die schwersten zuerst, und ändert nichts. Der Befehl endet mit 3, wenn ein schwerer Befund nicht akzeptiert ist.</translation></message>
+  <message><source>Lists the trouble that has not happened yet, worst first, and changes nothing. It exits with 3 if a severe finding is not accepted, or if a broker's outage kept it from checking.</source>
+    <translation>Listet die Probleme auf, die noch nicht eingetreten sind, die schwersten zuerst, und ändert nichts. Der Befehl endet mit 3, wenn ein schwerer Befund nicht akzeptiert ist oder der Ausfall eines Brokers die Prüfung verhindert hat.</translation></message>
   <message><source>Loses quorum</source>
     <translation>Verliert Quorum</translation></message>
   <message><source>Lost</source>
     <translation>Verloren</translation></message>
+  <message><source>Make sure that the brokers do not rely on these ACLs, and then narrow them. Brokers that lose ClusterAction stop replicating.</source>
+    <translation>Stellen Sie sicher, dass die Broker nicht auf diese ACLs angewiesen sind, und schränken Sie sie dann ein. Broker, die ClusterAction verlieren, replizieren nicht mehr.</translation></message>
   <message><source>Min ISR</source>
     <translation>Min-ISR</translation></message>
   <message><source>Minor</source>
@@ -17009,8 +17037,6 @@
     <translation>Es wurde nichts Schwerwiegendes gefunden.</translation></message>
   <message><source>Now</source>
     <translation>Jetzt</translation></message>
-  <message><source>Of retention</source>
-    <translation>Anteil an Retention</translation></message>
   <message><source>Offline</source>
     <translation>Offline</translation></message>
   <message><source>On all replicas</source>
@@ -17019,6 +17045,8 @@
     <translation>Eine einzige kompromittierte Anmeldung würde jedes Topic offenlegen, auch künftige.</translation></message>
   <message><source>One mistake or leaked login could harm data that belongs to others.</source>
     <translation>Ein einziger Fehler oder eine kompromittierte Anmeldung könnte fremde Daten schädigen.</translation></message>
+  <message><source>One partition has about %1 of unread messages, and retention.bytes is %2.</source>
+    <translation>Eine Partition hat etwa %1 an ungelesenen Nachrichten, und retention.bytes ist %2.</translation></message>
   <message><source>One partition holds %1 of %2.</source>
     <translation>Eine Partition enthält %1 von %2.</translation></message>
   <message><source>One partition is at least four times as large as the others on average.</source>
@@ -17029,8 +17057,14 @@
     <translation>Nur die Producer können das beheben. Lassen Sie sie Keys verwenden, die sich besser verteilen, oder gar keine.</translation></message>
   <message><source>Partition</source>
     <translation>Partition</translation></message>
+  <message><source>Per day</source>
+    <translation>Pro Tag</translation></message>
   <message><source>Rack</source>
     <translation>Rack</translation></message>
+  <message><source>Raise the replicas of %1 to %2, and let writes go on without one of them.</source>
+    <translation>Erhöhen Sie die Zahl der Replikate von %1 auf %2, und erlauben Sie das Schreiben auch dann, wenn eines fehlt.</translation></message>
+  <message><source>Raise the replicas of %1 to %2.</source>
+    <translation>Erhöhen Sie die Zahl der Replikate von %1 auf %2.</translation></message>
   <message><source>Reason</source>
     <translation>Grund</translation></message>
   <message><source>Reopen</source>
@@ -17041,7 +17075,7 @@
     <translation>Befund %1 wieder geöffnet</translation></message>
   <message><source>Replace each denial with one that Kafka can match, as its reason says.</source>
     <translation>Ersetzen Sie jedes Verbot durch eines, das Kafka anwenden kann, wie es der jeweilige Grund beschreibt.</translation></message>
-  <message numerus="yes"><source>Replace the wide ACLs with %n narrower one(s), for what groups read and what was written in the last day.</source>
+  <message numerus="yes"><source>Replace the broad ACLs with %n narrower one(s), for what groups read and what was written in the last day.</source>
     <translation><numerusform>Ersetzen Sie die weitreichenden ACLs durch %n engere für das, was Gruppen lesen und was in den letzten 24 Stunden geschrieben wurde.</numerusform><numerusform>Ersetzen Sie die weitreichenden ACLs durch %n engere für das, was Gruppen lesen und was in den letzten 24 Stunden geschrieben wurde.</numerusform></translation></message>
   <message><source>Replicas</source>
     <translation>Replikate</translation></message>
@@ -17057,14 +17091,12 @@
     <translation>Betreiben Sie drei Controller.</translation></message>
   <message><source>Samsa cannot fix this itself. %1</source>
     <translation>Samsa kann das nicht selbst beheben. %1</translation></message>
-  <message><source>Samsa has measured another growth than the messages' timestamps tell</source>
-    <translation>Samsa hat ein anderes Wachstum gemessen, als die Zeitstempel der Nachrichten ergeben</translation></message>
   <message><source>Set %1 to %2 on %3.</source>
     <translation>Setzen Sie %1 bei %3 auf %2.</translation></message>
   <message><source>Set %1 to %2 on all brokers.</source>
     <translation>Setzen Sie %1 bei allen Brokern auf %2.</translation></message>
-  <message><source>Set %1 to Kafka's default, %2. Compaction then removes old values for good.</source>
-    <translation>Setzen Sie %1 auf Kafkas Standardwert %2. Die Compaction entfernt alte Werte dann endgültig.</translation></message>
+  <message><source>Set %1 to Kafka's default, %2.</source>
+    <translation>Setzen Sie %1 auf Kafkas Standardwert %2.</translation></message>
   <message><source>Set a limit</source>
     <translation>Grenze setzen</translation></message>
   <message><source>Set authorizer.class.name on the brokers, and give each client its ACLs.</source>
@@ -17075,14 +17107,16 @@
     <translation>Setzen Sie min.insync.replicas von %1 auf die Zahl der Replikate minus eins.</translation></message>
   <message><source>Set min.insync.replicas to 2 once the replicas have caught up.</source>
     <translation>Setzen Sie min.insync.replicas auf 2, sobald die Replikate aufgeholt haben.</translation></message>
-  <message><source>Set retention.ms or retention.bytes.</source>
-    <translation>Setzen Sie retention.ms oder retention.bytes.</translation></message>
+  <message><source>Set retention.bytes.</source>
+    <translation>Setzen Sie retention.bytes.</translation></message>
   <message><source>Severe</source>
     <translation>Schwer</translation></message>
   <message><source>Severity</source>
     <translation>Schweregrad</translation></message>
   <message><source>Share</source>
     <translation>Anteil</translation></message>
+  <message><source>Share of retention</source>
+    <translation>Anteil an Retention</translation></message>
   <message><source>Show the evidence of a finding</source>
     <translation>Die Belege eines Befunds anzeigen</translation></message>
   <message><source>Size</source>
@@ -17127,15 +17161,15 @@
     <translation>Die Broker %1 sind ausgefallen oder im Rückstand.</translation></message>
   <message><source>The brokers allow everyone where no ACL exists.</source>
     <translation>Die Broker geben allen Zugriff, wo keine ACL existiert.</translation></message>
+  <message><source>The brokers are in too few racks, so moving replicas does not help.</source>
+    <translation>Die Broker stehen in zu wenigen Racks, daher hilft es nicht, Replikate zu verschieben.</translation></message>
   <message><source>The brokers differ by %1.</source>
     <translation>Die Broker unterscheiden sich um %1.</translation></message>
-  <message><source>The brokers stand in too few racks, so moving replicas does not help.</source>
-    <translation>Die Broker stehen in zu wenigen Racks, daher hilft es nicht, Replikate zu verschieben.</translation></message>
   <message><source>The cluster has no authorizer, so every client may do everything.</source>
     <translation>Der Cluster hat keinen Authorizer, daher darf jeder Client alles.</translation></message>
-  <message numerus="yes"><source>The disk that %Ln broker(s) share is full in %1.</source>
+  <message numerus="yes"><source>The disk that %Ln broker(s) share will be full in %1.</source>
     <translation><numerusform>Der Datenträger, den %Ln Broker nutzt, ist in %1 voll.</numerusform><numerusform>Der Datenträger, den sich %Ln Broker teilen, ist in %1 voll.</numerusform></translation></message>
-  <message><source>The finding stays accepted until it becomes more severe, or touches more than %1.</source>
+  <message><source>The finding stays accepted until it becomes more severe, or spreads beyond %1.</source>
     <translation>Der Befund bleibt akzeptiert, bis er schwerer wird oder mehr betrifft als %1.</translation></message>
   <message><source>The finding will count as open again.</source>
     <translation>Der Befund gilt dann wieder als offen.</translation></message>
@@ -17145,6 +17179,8 @@
     <translation>Der Log Cleaner lässt jede Nachricht aus, die jünger als min.compaction.lag.ms ist.</translation></message>
   <message><source>The log cleaner leaves the active segment alone, which neither fills nor reaches segment.ms.</source>
     <translation>Der Log Cleaner lässt das aktive Segment aus, und dieses wird weder voll noch erreicht es segment.ms.</translation></message>
+  <message><source>The log cleaner never passes an open transaction, and nobody will end it.</source>
+    <translation>Der Log Cleaner überspringt keine offene Transaktion, und niemand wird diese beenden.</translation></message>
   <message><source>The log cleaner waits until the new part of a partition exceeds min.cleanable.dirty.ratio.</source>
     <translation>Der Log Cleaner wartet, bis der neue Teil einer Partition min.cleanable.dirty.ratio übersteigt.</translation></message>
   <message><source>The messages at its offsets were deleted, so auto.offset.reset decides where it continues.</source>
@@ -17153,6 +17189,8 @@
     <translation>Das Topic %1 hat ACLs, existiert aber nicht.</translation></message>
   <message><source>This is not certain, because %1.</source>
     <translation>Das ist nicht sicher. Grund: %1.</translation></message>
+  <message numerus="yes"><source>Timestamps in the future stop retention in %Ln topic(s).</source>
+    <translation><numerusform>Zeitstempel in der Zukunft halten die Retention in %Ln Topic auf.</numerusform><numerusform>Zeitstempel in der Zukunft halten die Retention in %Ln Topics auf.</numerusform></translation></message>
   <message><source>Too many replicas of a partition share a rack.</source>
     <translation>Zu viele Replikate einer Partition liegen im selben Rack.</translation></message>
   <message><source>Topic</source>
@@ -17177,7 +17215,7 @@
     <translation>Was wächst</translation></message>
   <message><source>What was checked</source>
     <translation>Was geprüft wurde</translation></message>
-  <message><source>While the followers lag, a write with acks=all is confirmed by the leader alone.</source>
+  <message><source>While the followers lag, a write with acks=all is acknowledged by the leader alone.</source>
     <translation>Solange die Follower im Rückstand sind, bestätigt der Leader einen Schreibvorgang mit acks=all allein.</translation></message>
   <message><source>Whoever can connect may read and delete every topic.</source>
     <translation>Wer sich verbinden kann, darf jedes Topic lesen und löschen.</translation></message>
@@ -17197,12 +17235,12 @@
     <translation><numerusform>etwa %Ln Tag</numerusform><numerusform>etwa %Ln Tagen</numerusform></translation></message>
   <message><source>all brokers</source>
     <translation>alle Broker</translation></message>
-  <message><source>an unknown size</source>
-    <translation>eine unbekannte Datenmenge</translation></message>
   <message><source>broker %1</source>
     <translation>Broker %1</translation></message>
   <message><source>broker %1 did not report its disks</source>
     <translation>Broker %1 hat seine Datenträger nicht gemeldet</translation></message>
+  <message><source>broker %1 or %2</source>
+    <translation>Broker %1 oder %2</translation></message>
   <message><source>brokers that must not stop now</source>
     <translation>Broker, die jetzt nicht stoppen dürfen</translation></message>
   <message><source>cancelled</source>
@@ -17217,6 +17255,8 @@
     <translation>geben Sie an, warum dieser Befund vertretbar ist</translation></message>
   <message><source>groups near the retention limit</source>
     <translation>Gruppen nahe der Retention-Grenze</translation></message>
+  <message><source>in %1, %2</source>
+    <translation>in %1: %2</translation></message>
   <message><source>in about %1</source>
     <translation>in etwa %1</translation></message>
   <message><source>it comes from a sample of the newest messages</source>
@@ -17233,18 +17273,22 @@
     <translation>keine Gruppe liest es</translation></message>
   <message><source>no group reads them</source>
     <translation>keine Gruppe liest sie</translation></message>
-  <message><source>one of the brokers %1</source>
-    <translation>einem der Broker %1</translation></message>
   <message><source>one of the racks %1</source>
     <translation>einem der Racks %1</translation></message>
+  <message><source>overly broad access</source>
+    <translation>weitreichende Rechte</translation></message>
   <message><source>rack %1</source>
     <translation>Rack %1</translation></message>
   <message><source>replicas that share a rack</source>
     <translation>Replikate im selben Rack</translation></message>
+  <message><source>retention.ms deletes neither such a message nor any that follows it.</source>
+    <translation>retention.ms löscht weder eine solche Nachricht noch eine der folgenden.</translation></message>
   <message><source>review the cluster</source>
     <translation>Cluster prüfen</translation></message>
   <message><source>single replicas</source>
     <translation>einzelne Replikate</translation></message>
+  <message><source>size unknown</source>
+    <translation>Größe unbekannt</translation></message>
   <message><source>skewed brokers</source>
     <translation>ungleich belegte Broker</translation></message>
   <message><source>skewed partitions</source>
@@ -17263,6 +17307,8 @@
     <translation>die Broker akzeptieren auch Anmeldungen, die Kafka nicht auflisten kann</translation></message>
   <message><source>the brokers do not report the size of their disks</source>
     <translation>die Broker melden die Größe ihrer Datenträger nicht</translation></message>
+  <message><source>the brokers do not reveal allow.everyone.if.no.acl.found</source>
+    <translation>die Broker geben allow.everyone.if.no.acl.found nicht preis</translation></message>
   <message><source>the brokers do not say whether it is a super user anyway</source>
     <translation>die Broker melden nicht, ob der Principal ohnehin ein Superuser ist</translation></message>
   <message><source>the brokers' disks</source>
@@ -17287,10 +17333,14 @@
     <translation>die nächste Nachricht der Gruppe wurde nicht gelesen</translation></message>
   <message><source>the groups</source>
     <translation>die Gruppen</translation></message>
+  <message><source>the measured growth differs from what the messages' timestamps suggest</source>
+    <translation>Samsa hat ein anderes Wachstum gemessen, als die Zeitstempel der Nachrichten ergeben</translation></message>
   <message><source>the messages of %1 could not be read (%2)</source>
     <translation>die Nachrichten von %1 konnten nicht gelesen werden (%2)</translation></message>
   <message><source>the number of racks</source>
     <translation>die Zahl der Racks</translation></message>
+  <message><source>the open transactions</source>
+    <translation>die offenen Transaktionen</translation></message>
   <message><source>the profile cannot be used (%1)</source>
     <translation>das Profil kann nicht verwendet werden (%1)</translation></message>
   <message><source>the reassignments</source>
@@ -17325,11 +17375,9 @@
     <translation>mögliche Ersparnis durch Komprimierung</translation></message>
   <message><source>which findings are accepted</source>
     <translation>welche Befunde akzeptiert sind</translation></message>
-  <message><source>wide rights</source>
-    <translation>weitreichende Rechte</translation></message>
   <message><source>within %1</source>
     <translation>innerhalb von %1</translation></message>
-  <message><source>writes that one replica confirms</source>
+  <message><source>writes that one replica acknowledges</source>
     <translation>Schreibvorgänge, die nur ein Replikat bestätigt</translation></message>
 </context>
 <context>
@@ -19315,8 +19363,8 @@
     <translation>Die Registry kann die neue Version erst prüfen, wenn die vorherigen Schritte angewendet sind.</translation></message>
   <message><source>The registry does not list all of its subjects.</source>
     <translation>Die Registry listet nicht alle ihre Subjects auf.</translation></message>
-  <message><source>The replication factor of a new topic. Without it, the topic has the source's, as far as there are brokers.</source>
-    <translation>Der Replikationsfaktor eines neuen Topics. Ohne Angabe gilt der der Quelle, soweit es genug Broker gibt.</translation></message>
+  <message><source>The replication factor of a new topic. Without it, the topic has the source's, or three if the source has too few brokers for that.</source>
+    <translation>Der Replikationsfaktor eines neuen Topics. Ohne Angabe gilt der der Quelle, oder drei, wenn die Quelle dafür zu wenige Broker hat.</translation></message>
   <message><source>The saved connection or local cluster that has it.</source>
     <translation>Die gespeicherte Verbindung oder der lokale Cluster, von dem übertragen wird.</translation></message>
   <message><source>The schema will become version %2 of %1.</source>
@@ -19437,8 +19485,8 @@
     <translation>dafür ist --format %1 nötig</translation></message>
   <message><source>it needs a value</source>
     <translation>ein Wert ist nötig</translation></message>
-  <message><source>it needs a value, and --kind acls</source>
-    <translation>die Option braucht einen Wert und --kind acls</translation></message>
+  <message><source>it needs a value, and applies only to --kind acls</source>
+    <translation>die Option braucht einen Wert und gilt nur für --kind acls</translation></message>
   <message><source>it was made for another cluster, %1</source>
     <translation>er wurde für einen anderen Cluster erstellt, %1</translation></message>
   <message><source>its compatibility is still NONE, because it could not be restored: %1</source>
@@ -19799,6 +19847,8 @@
     <translation>%1 ist nicht mehr leer</translation></message>
   <message><source>%1 is the topic with ID %2.</source>
     <translation>%1 ist das Topic mit der ID %2.</translation></message>
+  <message><source>%1 may have committed lately. A consumer that returns would lose its place, and by default skip the unread messages.</source>
+    <translation>%1 hat vielleicht kürzlich committet. Ein Consumer, der zurückkehrt, verlöre seine Position und überspränge standardmäßig die ungelesenen Nachrichten.</translation></message>
   <message><source>%1 was deleted and created again</source>
     <translation>%1 wurde gelöscht und neu erstellt</translation></message>
   <message><source>'samsa --help' lists the commands, and 'samsa help manual' the pages</source>
@@ -20039,6 +20089,8 @@
     <translation>Offsets</translation></message>
   <message><source>Old readers</source>
     <translation>Alte Leser</translation></message>
+  <message><source>Once a partition reaches its limit, retention deletes messages that are kept now.</source>
+    <translation>Sobald eine Partition ihr Limit erreicht, löscht die Retention Nachrichten, die jetzt aufbewahrt werden.</translation></message>
   <message><source>Open group</source>
     <translation>Gruppe öffnen</translation></message>
   <message><source>Open topic</source>
@@ -20355,6 +20407,8 @@
     <translation>%1 begrenzt jede Partition, daher behalten die %2 Partitionen zusammen etwa %3 pro Replikat.</translation></message>
   <message><source>%1 messages</source>
     <translation>%1 Nachrichten</translation></message>
+  <message><source>%1 must be at least %2</source>
+    <translation>%1 muss mindestens %2 sein</translation></message>
   <message><source>%1 of %2</source>
     <translation>%1 von %2</translation></message>
   <message><source>%1 of %2, during the purge</source>
@@ -20749,6 +20803,8 @@
     <translation>Ohne Optionen werden alle Nachrichten gelöscht. Einstellungen, committete Offsets und Nachrichten, die nach dem Erstellen des Plans ankommen, bleiben. Ein Topic, das nur kompaktiert wird, erhält während des Leerens eine andere Policy ohne Retention-Limits.</translation></message>
   <message><source>a broker has not listed its groups yet</source>
     <translation>ein Broker hat seine Gruppen noch nicht aufgelistet</translation></message>
+  <message><source>a group has begun to read it since it was found to be idle</source>
+    <translation>eine Gruppe liest es, seit es als ruhend erkannt wurde</translation></message>
   <message><source>a message has a timestamp in the future (%1)</source>
     <translation>eine Nachricht hat einen Zeitstempel in der Zukunft (%1)</translation></message>
   <message><source>a name is missing</source>
@@ -20805,6 +20861,10 @@
     <translation>es hat bereits %1</translation></message>
   <message><source>it applies to one topic, and cannot be combined with --before</source>
     <translation>das gilt für ein einzelnes Topic und lässt sich nicht mit --before kombinieren</translation></message>
+  <message><source>it has been written since it was found to be idle</source>
+    <translation>es wurde beschrieben, seit es als ruhend erkannt wurde</translation></message>
+  <message><source>it may no longer be idle, because %1</source>
+    <translation>es ruht vielleicht nicht mehr. Grund: %1</translation></message>
   <message><source>it must be at least 1; leave it out for the broker's default</source>
     <translation>der Wert muss mindestens 1 sein; ohne Angabe gilt der Standard des Brokers</translation></message>
   <message><source>it now begins at %1</source>
@@ -20889,6 +20949,8 @@
     <translation>die Einstellungen konnten nicht wiederhergestellt werden (%1), daher hat %2 möglicherweise noch %3. Das löscht nichts. Ändern Sie sie in dieser Reihenfolge zurück: %4</translation></message>
   <message><source>the time must not be before 1970</source>
     <translation>der Zeitpunkt darf nicht vor 1970 liegen</translation></message>
+  <message><source>the timestamps are from 1970, as if a producer gave them in seconds</source>
+    <translation>die Zeitstempel stammen aus dem Jahr 1970, als hätte ein Producer sie in Sekunden angegeben</translation></message>
   <message><source>the timestamps could not be read (%1)</source>
     <translation>die Zeitstempel konnten nicht gelesen werden (%1)</translation></message>
   <message><source>the topic's partitions could not be read</source>
@@ -31290,10 +31352,14 @@
     <translation>Bericht speichern…</translation></message>
   <message><source>Save the findings and their evidence as one HTML file</source>
     <translation>Die Befunde und ihre Belege als eine HTML-Datei speichern</translation></message>
+  <message><source>The cluster could not be reviewed again, so there is no plan.</source>
+    <translation>Der Cluster ließ sich nicht erneut prüfen, daher gibt es keinen Plan.</translation></message>
   <message><source>The cluster has not been reviewed yet</source>
     <translation>Der Cluster wurde noch nicht geprüft</translation></message>
   <message><source>The cluster is not connected</source>
     <translation>Der Cluster ist nicht verbunden</translation></message>
+  <message><source>The new review no longer suggests this fix.</source>
+    <translation>Die neue Prüfung schlägt diese Behebung nicht mehr vor.</translation></message>
   <message><source>What was checked</source>
     <translation>Was geprüft wurde</translation></message>
 </context>
@@ -32743,14 +32809,12 @@
     <translation>Auch seine ACLs übertragen</translation></message>
   <message><source>Also promote its schemas</source>
     <translation>Auch seine Schemas übertragen</translation></message>
-  <message><source>As many as on %1, if %2 has enough brokers</source>
-    <translation>So viele wie auf %1, falls %2 genug Broker hat</translation></message>
   <message><source>Automatic</source>
     <translation>Automatisch</translation></message>
   <message><source>Choose a cluster</source>
     <translation>Cluster wählen</translation></message>
-  <message><source>Choose the cluster that has what this one should get.</source>
-    <translation>Wählen Sie den Cluster, der hat, was dieser erhalten soll.</translation></message>
+  <message><source>Choose a cluster to compare this one with.</source>
+    <translation>Wählen Sie einen Cluster zum Vergleichen.</translation></message>
   <message><source>Compare clusters</source>
     <translation>Cluster vergleichen</translation></message>
   <message><source>Compare the clusters first</source>
@@ -32859,8 +32923,6 @@
     <translation>ACL</translation></message>
   <message><source>Action</source>
     <translation>Aktion</translation></message>
-  <message><source>Defaults</source>
-    <translation>Standardwerte</translation></message>
   <message><source>Differences</source>
     <translation>Unterschiede</translation></message>
   <message><source>Kind</source>
@@ -32879,6 +32941,8 @@
     <translation>Ziel</translation></message>
   <message><source>The cluster</source>
     <translation>Der Cluster</translation></message>
+  <message><source>The cluster's defaults</source>
+    <translation>Standardwerte des Clusters</translation></message>
   <message><source>Topic</source>
     <translation>Topic</translation></message>
   <message><source>missing</source>

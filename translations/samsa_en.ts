@@ -23,8 +23,8 @@
     <translation><numerusform>Delete %n user</numerusform><numerusform>Delete %n users</numerusform></translation></message>
   <message numerus="yes"><source>Not checked for %n principal(s): too many names match.</source>
     <translation><numerusform>Not checked for %n principal: too many names match.</numerusform><numerusform>Not checked for %n principals: too many names match.</numerusform></translation></message>
-  <message numerus="yes"><source>The other names have %n more answer(s).</source>
-    <translation><numerusform>The other names have %n more answer.</numerusform><numerusform>The other names have %n more answers.</numerusform></translation></message>
+  <message numerus="yes"><source>The other names fall into %n more case(s).</source>
+    <translation><numerusform>The other names fall into %n more case.</numerusform><numerusform>The other names fall into %n more cases.</numerusform></translation></message>
   <message numerus="yes"><source>This can stop %n running group(s): %1.</source>
     <translation><numerusform>This can stop %n running group: %1.</numerusform><numerusform>This can stop %n running groups: %1.</numerusform></translation></message>
   <message numerus="yes"><source>and %n more such change(s)</source>
@@ -551,12 +551,12 @@
     <translation><numerusform>%Ln move not started</numerusform><numerusform>%Ln moves not started</numerusform></translation></message>
   <message numerus="yes"><source>%Ln partition(s) of %1 would go offline.</source>
     <translation><numerusform>%Ln partition of %1 would go offline.</numerusform><numerusform>%Ln partitions of %1 would go offline.</numerusform></translation></message>
-  <message numerus="yes"><source>%Ln partition(s) of %1 would keep failing, as now.</source>
-    <translation><numerusform>%Ln partition of %1 would keep failing, as now.</numerusform><numerusform>%Ln partitions of %1 would keep failing, as now.</numerusform></translation></message>
   <message numerus="yes"><source>%Ln partition(s) of %1 would lose messages in an unclean election.</source>
     <translation><numerusform>%Ln partition of %1 would lose messages in an unclean election.</numerusform><numerusform>%Ln partitions of %1 would lose messages in an unclean election.</numerusform></translation></message>
   <message numerus="yes"><source>%Ln partition(s) of %1 would refuse writes with acks=all.</source>
     <translation><numerusform>%Ln partition of %1 would refuse writes with acks=all.</numerusform><numerusform>%Ln partitions of %1 would refuse writes with acks=all.</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln partition(s) of %1 would still be failing.</source>
+    <translation><numerusform>%Ln partition of %1 would still be failing.</numerusform><numerusform>%Ln partitions of %1 would still be failing.</numerusform></translation></message>
   <message numerus="yes"><source>%Ln partition(s) will stop moving.</source>
     <translation><numerusform>%Ln partition will stop moving.</numerusform><numerusform>%Ln partitions will stop moving.</numerusform></translation></message>
   <message numerus="yes"><source>%Ln replica(s)</source>
@@ -725,10 +725,10 @@
 </context>
 <context>
   <name>Review</name>
-  <message numerus="yes"><source>%1, and %n more wide right(s)</source>
-    <translation><numerusform>%1, and %n more wide right</numerusform><numerusform>%1, and %n more wide rights</numerusform></translation></message>
-  <message numerus="yes"><source>%Ln group(s) have no members, and have read nothing from the last %1.</source>
-    <translation><numerusform>%Ln group has no members, and has read nothing from the last %1.</numerusform><numerusform>%Ln groups have no members, and have read nothing from the last %1.</numerusform></translation></message>
+  <message numerus="yes"><source>%1, and %n more broad permission(s)</source>
+    <translation><numerusform>%1, and %n more broad permission</numerusform><numerusform>%1, and %n more broad permissions</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln group(s) have no members, and have read no message written in the last %1.</source>
+    <translation><numerusform>%Ln group have no members, and have read no message written in the last %1.</numerusform><numerusform>%Ln groups have no members, and have read no message written in the last %1.</numerusform></translation></message>
   <message numerus="yes"><source>%Ln other topic(s)</source>
     <translation><numerusform>%Ln other topic</numerusform><numerusform>%Ln other topics</numerusform></translation></message>
   <message numerus="yes"><source>%Ln topic(s)</source>
@@ -745,30 +745,34 @@
     <translation><numerusform>%n other check</numerusform><numerusform>%n other checks</numerusform></translation></message>
   <message numerus="yes"><source>%n topic(s) have ACLs, but do not exist.</source>
     <translation><numerusform>%n topic has ACLs, but does not exist.</numerusform><numerusform>%n topics have ACLs, but do not exist.</numerusform></translation></message>
-  <message numerus="yes"><source>Broker %1's disk is full in %2, and %Ln other disk(s) within a month.</source>
-    <translation><numerusform>Broker %1's disk is full in %2, and %Ln other disk within a month.</numerusform><numerusform>Broker %1's disk is full in %2, and %Ln other disks within a month.</numerusform></translation></message>
+  <message numerus="yes"><source>Abort %Ln transaction(s).</source>
+    <translation><numerusform>Abort %Ln transaction.</numerusform><numerusform>Abort %Ln transactions.</numerusform></translation></message>
+  <message numerus="yes"><source>Broker %1's disk will be full in %2, and %Ln other disk(s) within a month.</source>
+    <translation><numerusform>Broker %1's disk will be full in %2, and %Ln other disk within a month.</numerusform><numerusform>Broker %1's disk will be full in %2, and %Ln other disks within a month.</numerusform></translation></message>
   <message numerus="yes"><source>Compressing %Ln topic(s) would save %1.</source>
     <translation><numerusform>Compressing %Ln topic would save %1.</numerusform><numerusform>Compressing %Ln topics would save %1.</numerusform></translation></message>
   <message numerus="yes"><source>Correct %n denial(s). The clients that they were meant for are then refused.</source>
     <translation><numerusform>Correct %n denial. The clients that it was meant for are then refused.</numerusform><numerusform>Correct %n denials. The clients that they were meant for are then refused.</numerusform></translation></message>
-  <message numerus="yes"><source>Delete %Ln topic(s), unless a consumer without a group needs the messages.</source>
-    <translation><numerusform>Delete %Ln topic, unless a consumer without a group needs the messages.</numerusform><numerusform>Delete %Ln topics, unless a consumer without a group needs the messages.</numerusform></translation></message>
   <message numerus="yes"><source>Delete %n ACL(s).</source>
     <translation><numerusform>Delete %n ACL.</numerusform><numerusform>Delete %n ACLs.</numerusform></translation></message>
+  <message numerus="yes"><source>Hanging transactions stop compaction in %Ln topic(s).</source>
+    <translation><numerusform>Hanging transactions stop compaction in %Ln topic.</numerusform><numerusform>Hanging transactions stop compaction in %Ln topics.</numerusform></translation></message>
   <message numerus="yes"><source>In %Ln topic(s), one partition holds far more than the others.</source>
     <translation><numerusform>In %Ln topic, one partition holds far more than the others.</numerusform><numerusform>In %Ln topics, one partition holds far more than the others.</numerusform></translation></message>
   <message numerus="yes"><source>Keep %Ln topic(s) at their present size, so that new messages push out the oldest.</source>
     <translation><numerusform>Keep %Ln topic at its present size, so that new messages push out the oldest.</numerusform><numerusform>Keep %Ln topics at their present size, so that new messages push out the oldest.</numerusform></translation></message>
   <message numerus="yes"><source>Move %Ln partition(s) (%1) to brokers that hold less.</source>
     <translation><numerusform>Move %Ln partition (%1) to brokers that hold less.</numerusform><numerusform>Move %Ln partitions (%1) to brokers that hold less.</numerusform></translation></message>
-  <message numerus="yes"><source>Replace the wide ACLs with %n narrower one(s), for what groups read and what was written in the last day.</source>
-    <translation><numerusform>Replace the wide ACLs with %n narrower one, for what groups read and what was written in the last day.</numerusform><numerusform>Replace the wide ACLs with %n narrower ones, for what groups read and what was written in the last day.</numerusform></translation></message>
+  <message numerus="yes"><source>Replace the broad ACLs with %n narrower one(s), for what groups read and what was written in the last day.</source>
+    <translation><numerusform>Replace the broad ACLs with %n narrower one, for what groups read and what was written in the last day.</numerusform><numerusform>Replace the broad ACLs with %n narrower ones, for what groups read and what was written in the last day.</numerusform></translation></message>
   <message numerus="yes"><source>Spread %Ln partition(s) over the racks.</source>
     <translation><numerusform>Spread %Ln partition over the racks.</numerusform><numerusform>Spread %Ln partitions over the racks.</numerusform></translation></message>
   <message numerus="yes"><source>Stopping one controller would lose the quorum: it has only %n voter(s).</source>
     <translation><numerusform>Stopping one controller would lose the quorum: it has only %n voter.</numerusform><numerusform>Stopping one controller would lose the quorum: it has only %n voters.</numerusform></translation></message>
-  <message numerus="yes"><source>The disk that %Ln broker(s) share is full in %1.</source>
-    <translation><numerusform>The disk that %Ln broker uses is full in %1.</numerusform><numerusform>The disk that %Ln brokers share is full in %1.</numerusform></translation></message>
+  <message numerus="yes"><source>The disk that %Ln broker(s) share will be full in %1.</source>
+    <translation><numerusform>The disk that %Ln broker share will be full in %1.</numerusform><numerusform>The disk that %Ln brokers share will be full in %1.</numerusform></translation></message>
+  <message numerus="yes"><source>Timestamps in the future stop retention in %Ln topic(s).</source>
+    <translation><numerusform>Timestamps in the future stop retention in %Ln topic.</numerusform><numerusform>Timestamps in the future stop retention in %Ln topics.</numerusform></translation></message>
   <message numerus="yes"><source>about %Ln day(s)</source>
     <translation><numerusform>about %Ln day</numerusform><numerusform>about %Ln days</numerusform></translation></message>
 </context>

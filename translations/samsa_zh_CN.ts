@@ -165,6 +165,8 @@
     <translation>所有名称均为前缀。不使用此选项时，orders-* 是前缀，* 表示全部。</translation></message>
   <message><source>Allow</source>
     <translation>允许</translation></message>
+  <message><source>An ACL comes back that matches nobody: %1.</source>
+    <translation>将恢复一条不匹配任何人的 ACL：%1。</translation></message>
   <message><source>Can be undone.</source>
     <translation>可以撤销。</translation></message>
   <message><source>Can be undone. That also deletes the login.</source>
@@ -391,8 +393,8 @@
     <translation>对每个资源的操作。</translation></message>
   <message><source>The operation to check. By default, each one.</source>
     <translation>要检查的操作。默认检查每一项。</translation></message>
-  <message numerus="yes"><source>The other names have %n more answer(s).</source>
-    <translation><numerusform>其余名称还有 %n 种结果。</numerusform></translation></message>
+  <message numerus="yes"><source>The other names fall into %n more case(s).</source>
+    <translation><numerusform>其余名称还有 %n 种情况。</numerusform></translation></message>
   <message><source>The password and the certificate are deleted.</source>
     <translation>密码和证书将被删除。</translation></message>
   <message><source>The password is deleted.</source>
@@ -433,6 +435,8 @@
     <translation>这是 %1 的第一条 ACL。若 Broker 以 allow.everyone.if.no.acl.found=true 运行，其他所有人都将失去访问权限。</translation></message>
   <message><source>This is the first ACL for %1. The brokers allow everyone only where no ACL exists, so everyone else loses access, except super users.</source>
     <translation>这是 %1 的第一条 ACL。Broker 只在没有 ACL 时允许所有人访问，因此除超级用户外，其他人都将失去访问权限。</translation></message>
+  <message><source>This is the last ACL for %1. If the brokers run with allow.everyone.if.no.acl.found=true, everyone gains access.</source>
+    <translation>这是 %1 的最后一条 ACL。如果 Broker 设置了 allow.everyone.if.no.acl.found=true，所有人都将获得访问权限。</translation></message>
   <message><source>This is the last ACL for %1. The brokers allow everyone where no ACL exists, so everyone gains access.</source>
     <translation>这是 %1 的最后一条 ACL。在没有 ACL 的地方，Broker 允许所有人访问，因此所有人都将获得访问权限。</translation></message>
   <message><source>This principal does not log in with a password.</source>
@@ -557,6 +561,10 @@
     <translation>不缺少任何 ACL 或登录身份</translation></message>
   <message><source>no ACL was specified</source>
     <translation>未指定 ACL</translation></message>
+  <message><source>no certificate's name has “%1” in Kafka, which writes CN, OU, O, L, ST, C, STREET, DC and UID in capitals, and other attributes by their number</source>
+    <translation>在 Kafka 中没有证书名称包含“%1”；Kafka 将 CN、OU、O、L、ST、C、STREET、DC 和 UID 写成大写，其他属性则用编号表示</translation></message>
+  <message><source>no client has the address %1; the host * stands for all</source>
+    <translation>没有客户端的地址是 %1；主机 * 表示所有地址</translation></message>
   <message><source>no client is “%1”, because all principals of this cluster begin with User:</source>
     <translation>没有客户端是“%1”，因为此集群的所有主体都以 User: 开头</translation></message>
   <message><source>no login</source>
@@ -2105,6 +2113,8 @@
     <translation>停止监视不再用于备份的位置</translation></message>
   <message><source>Take only these topics, such as orders, pay*.</source>
     <translation>仅选取这些主题，例如 orders, pay*。</translation></message>
+  <message><source>The ACL “%1” cannot work here, and is left out: %2.</source>
+    <translation>ACL“%1”在此无法生效，已跳过：%2。</translation></message>
   <message><source>The ACLs could not be read, and are not in the backup.</source>
     <translation>无法读取 ACL，因此备份中不含 ACL。</translation></message>
   <message><source>The ID of a point. The default is the newest one.</source>
@@ -3071,6 +3081,8 @@
     <translation>Samsa 仍在检查，目前未发现问题。</translation></message>
   <message><source>Start</source>
     <translation>启动</translation></message>
+  <message><source>Stopped group</source>
+    <translation>已停止的组</translation></message>
   <message><source>The last review was on %1.</source>
     <translation>上次巡检时间：%1。</translation></message>
   <message><source>This computer</source>
@@ -11188,12 +11200,12 @@
     <translation><numerusform>%Ln 个迁移未开始</numerusform></translation></message>
   <message numerus="yes"><source>%Ln partition(s) of %1 would go offline.</source>
     <translation><numerusform>%1 的 %Ln 个分区将会离线。</numerusform></translation></message>
-  <message numerus="yes"><source>%Ln partition(s) of %1 would keep failing, as now.</source>
-    <translation><numerusform>%1 的 %Ln 个分区将和现在一样继续故障。</numerusform></translation></message>
   <message numerus="yes"><source>%Ln partition(s) of %1 would lose messages in an unclean election.</source>
     <translation><numerusform>%1 的 %Ln 个分区将因选举未同步的 Leader 而丢失消息。</numerusform></translation></message>
   <message numerus="yes"><source>%Ln partition(s) of %1 would refuse writes with acks=all.</source>
     <translation><numerusform>%1 的 %Ln 个分区将拒绝 acks=all 的写入。</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln partition(s) of %1 would still be failing.</source>
+    <translation><numerusform>%1 的 %Ln 个分区仍将处于故障状态。</numerusform></translation></message>
   <message numerus="yes"><source>%Ln partition(s) will stop moving.</source>
     <translation><numerusform>%Ln 个分区将停止迁移。</numerusform></translation></message>
   <message numerus="yes"><source>%Ln replica(s)</source>
@@ -16715,15 +16727,17 @@
     <translation>%1（%2）已有 %3 天没有新消息，且%4。</translation></message>
   <message><source>%1 (in part)</source>
     <translation>%1（部分）</translation></message>
+  <message><source>%1 This leaves out what you accepted: %2.</source>
+    <translation>%1不包括已接受的部分：%2。</translation></message>
   <message><source>%1 brokers never compact, because their log cleaners are off.</source>
     <translation>%1 个 Broker 从不压实，因为其日志清理器已关闭。</translation></message>
-  <message><source>%1 can lose confirmed writes: min.insync.replicas is 1.</source>
+  <message><source>%1 can lose acknowledged writes: min.insync.replicas is 1.</source>
     <translation>%1 可能丢失已确认的写入：min.insync.replicas 为 1。</translation></message>
-  <message><source>%1 can lose confirmed writes: the brokers allow unclean leader elections.</source>
+  <message><source>%1 can lose acknowledged writes: the brokers allow unclean leader elections.</source>
     <translation>%1 可能丢失已确认的写入：Broker 允许选举未同步的 Leader。</translation></message>
-  <message><source>%1 can lose confirmed writes: the brokers' min.insync.replicas is 1.</source>
+  <message><source>%1 can lose acknowledged writes: the brokers' min.insync.replicas is 1.</source>
     <translation>%1 可能丢失已确认的写入：Broker 的 min.insync.replicas 为 1。</translation></message>
-  <message><source>%1 can lose confirmed writes: unclean leader election is on.</source>
+  <message><source>%1 can lose acknowledged writes: unclean leader election is on.</source>
     <translation>%1 可能丢失已确认的写入：已开启未同步 Leader 选举。</translation></message>
   <message><source>%1 could not be read (%2)</source>
     <translation>无法读取 %1（%2）</translation></message>
@@ -16737,7 +16751,7 @@
     <translation>%1 有 ACL，但没有登录身份。</translation></message>
   <message><source>%1 has lost its place in %2, so it may skip the remaining messages when it starts.</source>
     <translation>%1 已丢失在 %2 中的位置，因此启动时可能跳过剩余的消息。</translation></message>
-  <message><source>%1 has no members, and has read nothing from the last %2.</source>
+  <message><source>%1 has no members, and has read no message written in the last %2.</source>
     <translation>%1 没有成员，且未读取最近 %2内的任何消息。</translation></message>
   <message><source>%1 has only one replica.</source>
     <translation>%1 只有一个副本。</translation></message>
@@ -16755,13 +16769,13 @@
     <translation>对 %2 的 %1 权限</translation></message>
   <message><source>%1 topics are hardly ever compacted, because of %2.</source>
     <translation>由于 %2，%1 个主题几乎从不被压实。</translation></message>
-  <message numerus="yes"><source>%1, and %n more wide right(s)</source>
+  <message numerus="yes"><source>%1, and %n more broad permission(s)</source>
     <translation><numerusform>%1，以及另外 %n 项过宽的权限</numerusform></translation></message>
   <message><source>%1, because %2</source>
     <translation>%1（原因：%2）</translation></message>
   <message><source>%1: %2</source>
     <translation>%1：%2</translation></message>
-  <message numerus="yes"><source>%Ln group(s) have no members, and have read nothing from the last %1.</source>
+  <message numerus="yes"><source>%Ln group(s) have no members, and have read no message written in the last %1.</source>
     <translation><numerusform>%Ln 个组没有成员，且未读取最近 %1内的任何消息。</numerusform></translation></message>
   <message numerus="yes"><source>%Ln other topic(s)</source>
     <translation><numerusform>其他 %Ln 个主题</numerusform></translation></message>
@@ -16779,14 +16793,16 @@
     <translation><numerusform>其他 %n 个检查项</numerusform></translation></message>
   <message numerus="yes"><source>%n topic(s) have ACLs, but do not exist.</source>
     <translation><numerusform>%n 个主题有 ACL，但并不存在。</numerusform></translation></message>
-  <message><source>A day</source>
-    <translation>每天</translation></message>
+  <message><source>A hanging transaction stops compaction in %1.</source>
+    <translation>一个悬挂事务阻止了 %1 的压实。</translation></message>
   <message><source>A new topic with such a name would be open to these principals.</source>
     <translation>以此类名称新建的主题将对这些主体开放。</translation></message>
   <message><source>A partition is offline while its broker is stopped, and lost with that broker's disk.</source>
     <translation>Broker 停止期间其分区会离线；该 Broker 的磁盘损坏时，分区也随之丢失。</translation></message>
   <message><source>A sample of the newest messages shrinks by more than half with zstd.</source>
     <translation>最新消息的样本经 zstd 压缩后缩小了一半以上。</translation></message>
+  <message><source>A timestamp in the future stops retention in %1.</source>
+    <translation>一个未来的时间戳使 %1 的保留策略无法删除消息。</translation></message>
   <message><source>ACL</source>
     <translation>ACL</translation></message>
   <message><source>ACLs of missing topics</source>
@@ -16795,8 +16811,10 @@
     <translation>不存在的用户的 ACL</translation></message>
   <message><source>ACLs that match nobody</source>
     <translation>不匹配任何人的 ACL</translation></message>
-  <message><source>About %1 of one partition are unread, and retention.bytes is %2.</source>
-    <translation>某个分区约有 %1 未读，而 retention.bytes 为 %2。</translation></message>
+  <message numerus="yes"><source>Abort %Ln transaction(s).</source>
+    <translation><numerusform>中止 %Ln 个事务。</numerusform></translation></message>
+  <message><source>Abort transaction</source>
+    <translation>中止事务</translation></message>
   <message><source>Accept</source>
     <translation>接受</translation></message>
   <message><source>Accept a finding of the last review</source>
@@ -16807,8 +16825,6 @@
     <translation>接受风险项 %1</translation></message>
   <message><source>Accepted findings</source>
     <translation>已接受的风险项</translation></message>
-  <message><source>Accepted for</source>
-    <translation>接受理由</translation></message>
   <message><source>Accepted on %1: %2</source>
     <translation>已于 %1 接受：%2</translation></message>
   <message><source>Accepted the finding %1</source>
@@ -16831,6 +16847,10 @@
     <translation>所有副本</translation></message>
   <message><source>An abandoned group shows as lag, and makes its topics look read.</source>
     <translation>已废弃的组会显示为积压，并使其主题看起来仍有人读取。</translation></message>
+  <message><source>An abort discards the transaction's messages, even if it was committed in other partitions.</source>
+    <translation>中止会丢弃该事务的消息，即使该事务已在其他分区提交。</translation></message>
+  <message><source>An idle topic may be an archive, or have a consumer without a group. Kafka reports neither.</source>
+    <translation>闲置主题可能是归档，也可能有不属于任何组的消费者。Kafka 对两者都不会报告。</translation></message>
   <message><source>Availability</source>
     <translation>可用性</translation></message>
   <message><source>Blocked</source>
@@ -16845,9 +16865,9 @@
     <translation>Broker %1 已宕机或落后。</translation></message>
   <message><source>Broker %1 never compacts, because its log cleaner is off.</source>
     <translation>Broker %1 从不压实，因为其日志清理器已关闭。</translation></message>
-  <message numerus="yes"><source>Broker %1's disk is full in %2, and %Ln other disk(s) within a month.</source>
+  <message numerus="yes"><source>Broker %1's disk will be full in %2, and %Ln other disk(s) within a month.</source>
     <translation><numerusform>Broker %1 的磁盘还有%2就会写满，另有 %Ln 个磁盘将在一个月内写满。</numerusform></translation></message>
-  <message><source>Broker %1's disk is full in %2.</source>
+  <message><source>Broker %1's disk will be full in %2.</source>
     <translation>Broker %1 的磁盘还有%2就会写满。</translation></message>
   <message><source>Change settings</source>
     <translation>更改配置</translation></message>
@@ -16855,6 +16875,8 @@
     <translation>命令</translation></message>
   <message><source>Compacted topics keep every old value there.</source>
     <translation>压实主题在那里会保留所有旧值。</translation></message>
+  <message><source>Compaction will remove old values that the present settings keep, perhaps on purpose.</source>
+    <translation>压实将移除当前配置所保留的旧值，而这些旧值可能是有意保留的。</translation></message>
   <message><source>Compress</source>
     <translation>压缩</translation></message>
   <message><source>Compressed</source>
@@ -16869,8 +16891,6 @@
     <translation><numerusform>更正 %n 条拒绝规则。之后，规则原本针对的客户端将被拒绝。</numerusform></translation></message>
   <message><source>Correct ACLs</source>
     <translation>更正 ACL</translation></message>
-  <message numerus="yes"><source>Delete %Ln topic(s), unless a consumer without a group needs the messages.</source>
-    <translation><numerusform>删除 %Ln 个主题，除非有不属于任何组的消费者需要这些消息。</numerusform></translation></message>
   <message numerus="yes"><source>Delete %n ACL(s).</source>
     <translation><numerusform>删除 %n 条 ACL。</numerusform></translation></message>
   <message><source>Delete ACLs</source>
@@ -16879,22 +16899,28 @@
     <translation>删除组</translation></message>
   <message><source>Delete groups</source>
     <translation>删除组</translation></message>
+  <message><source>Delete the broad ACLs. No group relies on them, and no topic that was written in the last day is left without a writer.</source>
+    <translation>删除过宽的 ACL。没有组依赖这些 ACL，最近一天内有写入的主题也都仍有可写入的主体。</translation></message>
   <message><source>Delete the group.</source>
     <translation>删除该组。</translation></message>
   <message><source>Delete the groups.</source>
     <translation>删除这些组。</translation></message>
-  <message><source>Delete the wide ACLs. No group relies on them, and no topic that was written in the last day is left without a writer.</source>
-    <translation>删除过宽的 ACL。没有组依赖这些 ACL，最近一天内有写入的主题也都仍有可写入的主体。</translation></message>
+  <message><source>Delete the topic, unless a consumer without a group needs the messages.</source>
+    <translation>删除该主题，除非有不属于任何组的消费者需要这些消息。</translation></message>
+  <message><source>Delete the topics, unless a consumer without a group needs the messages.</source>
+    <translation>删除这些主题，除非有不属于任何组的消费者需要这些消息。</translation></message>
   <message><source>Delete topic</source>
     <translation>删除主题</translation></message>
   <message><source>Delete topics</source>
     <translation>删除主题</translation></message>
   <message><source>Deleting would free %1 on all replicas.</source>
     <translation>删除后，所有副本合计可释放的空间：%1。</translation></message>
+  <message><source>Deleting would free space on all replicas.</source>
+    <translation>删除后将释放所有副本上的空间。</translation></message>
   <message><source>Disks</source>
     <translation>磁盘</translation></message>
-  <message><source>Enlarge the disk, add brokers, or keep less of what grows.</source>
-    <translation>扩容磁盘、添加 Broker，或减少增长中的主题所保留的数据。</translation></message>
+  <message><source>Enlarge the disk, add brokers, or shorten the retention of the growing topics.</source>
+    <translation>扩容磁盘、添加 Broker，或缩短增长中的主题的保留时间。</translation></message>
   <message><source>Every user has %1.</source>
     <translation>每个用户都拥有%1。</translation></message>
   <message><source>Every user may read, write and delete %1.</source>
@@ -16913,16 +16939,16 @@
     <translation>修复风险项</translation></message>
   <message><source>Found</source>
     <translation>发现时间</translation></message>
-  <message><source>Give %1 %2 replicas, and let writes go on without one of them.</source>
-    <translation>将 %1 的副本数增至 %2，并允许在缺少其中一个副本时继续写入。</translation></message>
-  <message><source>Give %1 %2 replicas.</source>
-    <translation>将 %1 的副本数增至 %2。</translation></message>
+  <message><source>Give %1 other ACLs before you delete these. Where none is left, allow.everyone.if.no.acl.found can let everyone in.</source>
+    <translation>删除这些 ACL 之前，请先为 %1 添加其他 ACL。如果一条都不剩，allow.everyone.if.no.acl.found 可能允许所有人访问。</translation></message>
   <message><source>Give each client its ACLs, and then turn off allow.everyone.if.no.acl.found.</source>
     <translation>为每个客户端添加所需的 ACL，然后关闭 allow.everyone.if.no.acl.found。</translation></message>
-  <message><source>Give each client the ACLs for its own topics, and then delete the wide ones. Kafka does not say which clients rely on them.</source>
+  <message><source>Give each client the ACLs for its own topics, and then delete the broad ones. Kafka does not say which clients rely on them.</source>
     <translation>为每个客户端添加其自身主题的 ACL，然后删除过宽的 ACL。Kafka 不会报告哪些客户端依赖这些 ACL。</translation></message>
   <message><source>Group</source>
     <translation>组</translation></message>
+  <message numerus="yes"><source>Hanging transactions stop compaction in %Ln topic(s).</source>
+    <translation><numerusform>悬挂事务阻止了 %Ln 个主题的压实。</numerusform></translation></message>
   <message><source>ID</source>
     <translation>ID</translation></message>
   <message><source>If the in-sync replicas fail, one that lags becomes the leader, and what it lacks is lost.</source>
@@ -16939,7 +16965,7 @@
     <translation>该组的下一条消息已存在 %1，而 retention.ms 为 %2。</translation></message>
   <message><source>Its next message is at least %1 old, and retention.ms is %2.</source>
     <translation>该组的下一条消息已存在至少 %1，而 retention.ms 为 %2。</translation></message>
-  <message><source>Kafka does not tell about consumers without a group</source>
+  <message><source>Kafka does not report consumers without a group</source>
     <translation>Kafka 不报告不属于任何组的消费者</translation></message>
   <message><source>Kafka stores such an ACL without complaint, and never applies it.</source>
     <translation>Kafka 会保存这样的 ACL 而不报错，但从不应用。</translation></message>
@@ -16965,12 +16991,14 @@
     <translation>为每个分区设置上限，至少为其当前大小的两倍。现在不会删除任何内容。</translation></message>
   <message><source>Limit the size</source>
     <translation>限制大小</translation></message>
-  <message><source>Lists the trouble that has not happened yet, worst first, and changes nothing. It exits with 3 if a severe finding is not accepted.</source>
-    <translation>列出尚未发生的问题，最严重的在前，不做任何更改。如果有严重风险项未被接受，则以退出码 3 结束。</translation></message>
+  <message><source>Lists the trouble that has not happened yet, worst first, and changes nothing. It exits with 3 if a severe finding is not accepted, or if a broker's outage kept it from checking.</source>
+    <translation>列出尚未发生的问题，最严重的在前，不做任何更改。如果有严重风险项未被接受，或 Broker 故障导致无法检查，则以退出码 3 结束。</translation></message>
   <message><source>Loses quorum</source>
     <translation>失去仲裁</translation></message>
   <message><source>Lost</source>
     <translation>已丢失</translation></message>
+  <message><source>Make sure that the brokers do not rely on these ACLs, and then narrow them. Brokers that lose ClusterAction stop replicating.</source>
+    <translation>请先确认 Broker 不依赖这些 ACL，再缩小其范围。失去 ClusterAction 的 Broker 会停止复制。</translation></message>
   <message><source>Min ISR</source>
     <translation>最小 ISR</translation></message>
   <message><source>Minor</source>
@@ -17009,8 +17037,6 @@
     <translation>未发现严重风险。</translation></message>
   <message><source>Now</source>
     <translation>当前</translation></message>
-  <message><source>Of retention</source>
-    <translation>占保留上限</translation></message>
   <message><source>Offline</source>
     <translation>离线</translation></message>
   <message><source>On all replicas</source>
@@ -17019,6 +17045,8 @@
     <translation>只要一个登录身份泄露，所有主题（包括将来的主题）都会暴露。</translation></message>
   <message><source>One mistake or leaked login could harm data that belongs to others.</source>
     <translation>一次失误或一个泄露的登录身份就可能损害他人的数据。</translation></message>
+  <message><source>One partition has about %1 of unread messages, and retention.bytes is %2.</source>
+    <translation>某个分区约有 %1 未读，而 retention.bytes 为 %2。</translation></message>
   <message><source>One partition holds %1 of %2.</source>
     <translation>一个分区占了 %2 的 %1。</translation></message>
   <message><source>One partition is at least four times as large as the others on average.</source>
@@ -17029,8 +17057,14 @@
     <translation>只有生产者能解决此问题。请让生产者使用分布更均匀的键，或不使用键。</translation></message>
   <message><source>Partition</source>
     <translation>分区</translation></message>
+  <message><source>Per day</source>
+    <translation>每天</translation></message>
   <message><source>Rack</source>
     <translation>机架</translation></message>
+  <message><source>Raise the replicas of %1 to %2, and let writes go on without one of them.</source>
+    <translation>将 %1 的副本数增至 %2，并允许在缺少其中一个副本时继续写入。</translation></message>
+  <message><source>Raise the replicas of %1 to %2.</source>
+    <translation>将 %1 的副本数增至 %2。</translation></message>
   <message><source>Reason</source>
     <translation>原因</translation></message>
   <message><source>Reopen</source>
@@ -17041,7 +17075,7 @@
     <translation>已重新打开风险项 %1</translation></message>
   <message><source>Replace each denial with one that Kafka can match, as its reason says.</source>
     <translation>根据所列原因，将每条拒绝规则替换为 Kafka 能够匹配的规则。</translation></message>
-  <message numerus="yes"><source>Replace the wide ACLs with %n narrower one(s), for what groups read and what was written in the last day.</source>
+  <message numerus="yes"><source>Replace the broad ACLs with %n narrower one(s), for what groups read and what was written in the last day.</source>
     <translation><numerusform>将过宽的 ACL 替换为 %n 条范围更小的 ACL，涵盖各组读取的内容和最近一天内写入的内容。</numerusform></translation></message>
   <message><source>Replicas</source>
     <translation>副本</translation></message>
@@ -17057,14 +17091,12 @@
     <translation>运行三个控制器。</translation></message>
   <message><source>Samsa cannot fix this itself. %1</source>
     <translation>Samsa 无法自行修复此问题。%1</translation></message>
-  <message><source>Samsa has measured another growth than the messages' timestamps tell</source>
-    <translation>Samsa 测得的增长与消息时间戳所显示的不一致</translation></message>
   <message><source>Set %1 to %2 on %3.</source>
     <translation>将 %3 的 %1 设为 %2。</translation></message>
   <message><source>Set %1 to %2 on all brokers.</source>
     <translation>将所有 Broker 的 %1 设为 %2。</translation></message>
-  <message><source>Set %1 to Kafka's default, %2. Compaction then removes old values for good.</source>
-    <translation>将 %1 设为 Kafka 的默认值 %2。之后压实会永久移除旧值。</translation></message>
+  <message><source>Set %1 to Kafka's default, %2.</source>
+    <translation>将 %1 设为 Kafka 的默认值 %2。</translation></message>
   <message><source>Set a limit</source>
     <translation>设置上限</translation></message>
   <message><source>Set authorizer.class.name on the brokers, and give each client its ACLs.</source>
@@ -17075,14 +17107,16 @@
     <translation>将 %1 的 min.insync.replicas 设为副本数减一。</translation></message>
   <message><source>Set min.insync.replicas to 2 once the replicas have caught up.</source>
     <translation>待副本追上后，将 min.insync.replicas 设为 2。</translation></message>
-  <message><source>Set retention.ms or retention.bytes.</source>
-    <translation>设置 retention.ms 或 retention.bytes。</translation></message>
+  <message><source>Set retention.bytes.</source>
+    <translation>设置 retention.bytes。</translation></message>
   <message><source>Severe</source>
     <translation>严重</translation></message>
   <message><source>Severity</source>
     <translation>严重程度</translation></message>
   <message><source>Share</source>
     <translation>占比</translation></message>
+  <message><source>Share of retention</source>
+    <translation>占保留上限</translation></message>
   <message><source>Show the evidence of a finding</source>
     <translation>显示风险项的证据</translation></message>
   <message><source>Size</source>
@@ -17127,15 +17161,15 @@
     <translation>Broker %1 已宕机或落后。</translation></message>
   <message><source>The brokers allow everyone where no ACL exists.</source>
     <translation>在没有 ACL 的地方，Broker 允许所有人访问。</translation></message>
+  <message><source>The brokers are in too few racks, so moving replicas does not help.</source>
+    <translation>Broker 所在的机架太少，因此迁移副本无济于事。</translation></message>
   <message><source>The brokers differ by %1.</source>
     <translation>Broker 之间相差 %1。</translation></message>
-  <message><source>The brokers stand in too few racks, so moving replicas does not help.</source>
-    <translation>Broker 所在的机架太少，因此迁移副本无济于事。</translation></message>
   <message><source>The cluster has no authorizer, so every client may do everything.</source>
     <translation>集群没有授权器，因此任何客户端都可以执行任何操作。</translation></message>
-  <message numerus="yes"><source>The disk that %Ln broker(s) share is full in %1.</source>
+  <message numerus="yes"><source>The disk that %Ln broker(s) share will be full in %1.</source>
     <translation><numerusform>%Ln 个 Broker 共用的磁盘还有%1就会写满。</numerusform></translation></message>
-  <message><source>The finding stays accepted until it becomes more severe, or touches more than %1.</source>
+  <message><source>The finding stays accepted until it becomes more severe, or spreads beyond %1.</source>
     <translation>该风险项将保持已接受状态，直到变得更严重，或涉及 %1 以外的对象。</translation></message>
   <message><source>The finding will count as open again.</source>
     <translation>该风险项将重新算作待处理。</translation></message>
@@ -17145,6 +17179,8 @@
     <translation>日志清理器不会处理存在时间短于 min.compaction.lag.ms 的消息。</translation></message>
   <message><source>The log cleaner leaves the active segment alone, which neither fills nor reaches segment.ms.</source>
     <translation>日志清理器不会处理活动日志段，而该日志段既写不满，也达不到 segment.ms。</translation></message>
+  <message><source>The log cleaner never passes an open transaction, and nobody will end it.</source>
+    <translation>日志清理器不会越过未结束的事务，而该事务不会再被结束。</translation></message>
   <message><source>The log cleaner waits until the new part of a partition exceeds min.cleanable.dirty.ratio.</source>
     <translation>日志清理器会等到分区中新数据的比例超过 min.cleanable.dirty.ratio。</translation></message>
   <message><source>The messages at its offsets were deleted, so auto.offset.reset decides where it continues.</source>
@@ -17153,6 +17189,8 @@
     <translation>主题 %1 有 ACL，但并不存在。</translation></message>
   <message><source>This is not certain, because %1.</source>
     <translation>这并不确定。原因：%1。</translation></message>
+  <message numerus="yes"><source>Timestamps in the future stop retention in %Ln topic(s).</source>
+    <translation><numerusform>未来的时间戳使 %Ln 个主题的保留策略无法删除消息。</numerusform></translation></message>
   <message><source>Too many replicas of a partition share a rack.</source>
     <translation>同一分区有过多副本位于同一机架。</translation></message>
   <message><source>Topic</source>
@@ -17177,7 +17215,7 @@
     <translation>增长来源</translation></message>
   <message><source>What was checked</source>
     <translation>已检查的内容</translation></message>
-  <message><source>While the followers lag, a write with acks=all is confirmed by the leader alone.</source>
+  <message><source>While the followers lag, a write with acks=all is acknowledged by the leader alone.</source>
     <translation>Follower 落后期间，acks=all 的写入仅由 Leader 确认。</translation></message>
   <message><source>Whoever can connect may read and delete every topic.</source>
     <translation>任何能连接的人都可以读取和删除所有主题。</translation></message>
@@ -17197,12 +17235,12 @@
     <translation><numerusform>约 %Ln 天</numerusform></translation></message>
   <message><source>all brokers</source>
     <translation>所有 Broker</translation></message>
-  <message><source>an unknown size</source>
-    <translation>大小未知</translation></message>
   <message><source>broker %1</source>
     <translation>Broker %1</translation></message>
   <message><source>broker %1 did not report its disks</source>
     <translation>Broker %1 未报告其磁盘</translation></message>
+  <message><source>broker %1 or %2</source>
+    <translation>Broker %1 或 %2</translation></message>
   <message><source>brokers that must not stop now</source>
     <translation>当前不能停止的 Broker</translation></message>
   <message><source>cancelled</source>
@@ -17217,6 +17255,8 @@
     <translation>请说明此风险项可以接受的理由</translation></message>
   <message><source>groups near the retention limit</source>
     <translation>接近保留上限的组</translation></message>
+  <message><source>in %1, %2</source>
+    <translation>在 %1 中，%2</translation></message>
   <message><source>in about %1</source>
     <translation>约 %1后</translation></message>
   <message><source>it comes from a sample of the newest messages</source>
@@ -17233,18 +17273,22 @@
     <translation>没有组读取</translation></message>
   <message><source>no group reads them</source>
     <translation>没有组读取</translation></message>
-  <message><source>one of the brokers %1</source>
-    <translation>Broker %1 中的任意一个</translation></message>
   <message><source>one of the racks %1</source>
     <translation>机架 %1 中的任意一个</translation></message>
+  <message><source>overly broad access</source>
+    <translation>过宽的权限</translation></message>
   <message><source>rack %1</source>
     <translation>机架 %1</translation></message>
   <message><source>replicas that share a rack</source>
     <translation>位于同一机架的副本</translation></message>
+  <message><source>retention.ms deletes neither such a message nor any that follows it.</source>
+    <translation>retention.ms 既不会删除这样的消息，也不会删除其后的任何消息。</translation></message>
   <message><source>review the cluster</source>
     <translation>巡检集群</translation></message>
   <message><source>single replicas</source>
     <translation>单副本</translation></message>
+  <message><source>size unknown</source>
+    <translation>大小未知</translation></message>
   <message><source>skewed brokers</source>
     <translation>数据倾斜的 Broker</translation></message>
   <message><source>skewed partitions</source>
@@ -17263,6 +17307,8 @@
     <translation>Broker 还接受 Kafka 无法列出的登录身份</translation></message>
   <message><source>the brokers do not report the size of their disks</source>
     <translation>Broker 不报告其磁盘的大小</translation></message>
+  <message><source>the brokers do not reveal allow.everyone.if.no.acl.found</source>
+    <translation>Broker 不公开 allow.everyone.if.no.acl.found</translation></message>
   <message><source>the brokers do not say whether it is a super user anyway</source>
     <translation>Broker 未说明该主体是否本来就是超级用户</translation></message>
   <message><source>the brokers' disks</source>
@@ -17287,10 +17333,14 @@
     <translation>未读取该组的下一条消息</translation></message>
   <message><source>the groups</source>
     <translation>组</translation></message>
+  <message><source>the measured growth differs from what the messages' timestamps suggest</source>
+    <translation>Samsa 测得的增长与消息时间戳所显示的不一致</translation></message>
   <message><source>the messages of %1 could not be read (%2)</source>
     <translation>无法读取 %1 的消息（%2）</translation></message>
   <message><source>the number of racks</source>
     <translation>机架数量</translation></message>
+  <message><source>the open transactions</source>
+    <translation>未结束的事务</translation></message>
   <message><source>the profile cannot be used (%1)</source>
     <translation>无法使用 Profile（%1）</translation></message>
   <message><source>the reassignments</source>
@@ -17325,11 +17375,9 @@
     <translation>压缩可节省的空间</translation></message>
   <message><source>which findings are accepted</source>
     <translation>哪些风险项已被接受</translation></message>
-  <message><source>wide rights</source>
-    <translation>过宽的权限</translation></message>
   <message><source>within %1</source>
     <translation>%1内</translation></message>
-  <message><source>writes that one replica confirms</source>
+  <message><source>writes that one replica acknowledges</source>
     <translation>仅由一个副本确认的写入</translation></message>
 </context>
 <context>
@@ -19315,8 +19363,8 @@
     <translation>只有在应用前面的步骤之后，Registry 才能检查其新版本。</translation></message>
   <message><source>The registry does not list all of its subjects.</source>
     <translation>Schema Registry 未列出全部 Subject。</translation></message>
-  <message><source>The replication factor of a new topic. Without it, the topic has the source's, as far as there are brokers.</source>
-    <translation>新主题的副本因子。不指定时，在 Broker 数量允许的范围内沿用来源的副本因子。</translation></message>
+  <message><source>The replication factor of a new topic. Without it, the topic has the source's, or three if the source has too few brokers for that.</source>
+    <translation>新主题的副本因子。不指定时沿用来源的副本因子；如果来源的 Broker 不足三个，则使用 3。</translation></message>
   <message><source>The saved connection or local cluster that has it.</source>
     <translation>拥有该内容的已保存连接或本地集群。</translation></message>
   <message><source>The schema will become version %2 of %1.</source>
@@ -19437,8 +19485,8 @@
     <translation>需要 --format %1</translation></message>
   <message><source>it needs a value</source>
     <translation>需要一个值</translation></message>
-  <message><source>it needs a value, and --kind acls</source>
-    <translation>需要一个值，并且需要 --kind acls</translation></message>
+  <message><source>it needs a value, and applies only to --kind acls</source>
+    <translation>需要一个值，且仅适用于 --kind acls</translation></message>
   <message><source>it was made for another cluster, %1</source>
     <translation>它是为另一个集群 %1 生成的</translation></message>
   <message><source>its compatibility is still NONE, because it could not be restored: %1</source>
@@ -19799,6 +19847,8 @@
     <translation>%1 已不再为空</translation></message>
   <message><source>%1 is the topic with ID %2.</source>
     <translation>%1 是 ID 为 %2 的主题。</translation></message>
+  <message><source>%1 may have committed lately. A consumer that returns would lose its place, and by default skip the unread messages.</source>
+    <translation>%1 最近可能提交过偏移量。重新上线的消费者会丢失其位置，并默认跳过未读消息。</translation></message>
   <message><source>%1 was deleted and created again</source>
     <translation>%1 已被删除并重新创建</translation></message>
   <message><source>'samsa --help' lists the commands, and 'samsa help manual' the pages</source>
@@ -20039,6 +20089,8 @@
     <translation>偏移量</translation></message>
   <message><source>Old readers</source>
     <translation>旧读取方</translation></message>
+  <message><source>Once a partition reaches its limit, retention deletes messages that are kept now.</source>
+    <translation>分区达到上限后，保留策略将删除目前保留的消息。</translation></message>
   <message><source>Open group</source>
     <translation>打开组</translation></message>
   <message><source>Open topic</source>
@@ -20355,6 +20407,8 @@
     <translation>%1 限制的是每个分区，因此 %2 个分区合计每个副本约保留 %3。</translation></message>
   <message><source>%1 messages</source>
     <translation>%1 条消息</translation></message>
+  <message><source>%1 must be at least %2</source>
+    <translation>%1 必须至少为 %2</translation></message>
   <message><source>%1 of %2</source>
     <translation>%1 / %2</translation></message>
   <message><source>%1 of %2, during the purge</source>
@@ -20749,6 +20803,8 @@
     <translation>不带选项时将删除所有消息。配置、已提交的偏移量以及生成计划后到达的消息会保留。仅压实的主题在清除期间会改用另一种没有保留限制的策略。</translation></message>
   <message><source>a broker has not listed its groups yet</source>
     <translation>有 Broker 尚未列出其组</translation></message>
+  <message><source>a group has begun to read it since it was found to be idle</source>
+    <translation>被判定为闲置之后，已有组开始读取该主题</translation></message>
   <message><source>a message has a timestamp in the future (%1)</source>
     <translation>有消息的时间戳在未来（%1）</translation></message>
   <message><source>a name is missing</source>
@@ -20805,6 +20861,10 @@
     <translation>该主题已有 %1</translation></message>
   <message><source>it applies to one topic, and cannot be combined with --before</source>
     <translation>只适用于单个主题，且不能与 --before 同时使用</translation></message>
+  <message><source>it has been written since it was found to be idle</source>
+    <translation>被判定为闲置之后，该主题已有写入</translation></message>
+  <message><source>it may no longer be idle, because %1</source>
+    <translation>该主题可能已不再闲置，原因：%1</translation></message>
   <message><source>it must be at least 1; leave it out for the broker's default</source>
     <translation>必须至少为 1；省略则使用 Broker 的默认值</translation></message>
   <message><source>it now begins at %1</source>
@@ -20889,6 +20949,8 @@
     <translation>无法还原配置（%1），因此 %2 可能仍为 %3。这不会删除任何内容。请按以下顺序改回：%4</translation></message>
   <message><source>the time must not be before 1970</source>
     <translation>时间不能早于 1970 年</translation></message>
+  <message><source>the timestamps are from 1970, as if a producer gave them in seconds</source>
+    <translation>时间戳来自 1970 年，生产者可能以秒为单位给出了时间戳</translation></message>
   <message><source>the timestamps could not be read (%1)</source>
     <translation>无法读取时间戳（%1）</translation></message>
   <message><source>the topic's partitions could not be read</source>
@@ -31290,10 +31352,14 @@
     <translation>保存报告…</translation></message>
   <message><source>Save the findings and their evidence as one HTML file</source>
     <translation>将风险项及其证据保存为一个 HTML 文件</translation></message>
+  <message><source>The cluster could not be reviewed again, so there is no plan.</source>
+    <translation>无法重新巡检集群，因此没有计划。</translation></message>
   <message><source>The cluster has not been reviewed yet</source>
     <translation>集群尚未巡检</translation></message>
   <message><source>The cluster is not connected</source>
     <translation>集群未连接</translation></message>
+  <message><source>The new review no longer suggests this fix.</source>
+    <translation>新的巡检不再建议此修复。</translation></message>
   <message><source>What was checked</source>
     <translation>已检查的内容</translation></message>
 </context>
@@ -32743,14 +32809,12 @@
     <translation>同时推送其 ACL</translation></message>
   <message><source>Also promote its schemas</source>
     <translation>同时推送其 Schema</translation></message>
-  <message><source>As many as on %1, if %2 has enough brokers</source>
-    <translation>与 %1 上相同，前提是 %2 有足够的 Broker</translation></message>
   <message><source>Automatic</source>
     <translation>自动</translation></message>
   <message><source>Choose a cluster</source>
     <translation>选择集群</translation></message>
-  <message><source>Choose the cluster that has what this one should get.</source>
-    <translation>请选择拥有此集群所需内容的集群。</translation></message>
+  <message><source>Choose a cluster to compare this one with.</source>
+    <translation>请选择要与此集群比较的集群。</translation></message>
   <message><source>Compare clusters</source>
     <translation>比较集群</translation></message>
   <message><source>Compare the clusters first</source>
@@ -32859,8 +32923,6 @@
     <translation>ACL</translation></message>
   <message><source>Action</source>
     <translation>操作</translation></message>
-  <message><source>Defaults</source>
-    <translation>默认值</translation></message>
   <message><source>Differences</source>
     <translation>差异</translation></message>
   <message><source>Kind</source>
@@ -32879,6 +32941,8 @@
     <translation>目标</translation></message>
   <message><source>The cluster</source>
     <translation>集群</translation></message>
+  <message><source>The cluster's defaults</source>
+    <translation>集群的默认值</translation></message>
   <message><source>Topic</source>
     <translation>主题</translation></message>
   <message><source>missing</source>

@@ -32,7 +32,7 @@ Fix idleTopicsFix(const QList<operations::Change>& deletions) {
             count == 1 ? Text::tr("Delete topic") : Text::tr("Delete topics"),
             changes::makeHarmfulBatch(deletions, {operations::HarmKind::DataLoss,
                                                   Text::tr("An idle topic may be an archive, or have a consumer "
-                                                           "without a group. Kafka tells about neither.")})};
+                                                           "without a group. Kafka reports neither.")})};
 }
 
 /// Fills in the sentence and the headline, once the subjects are known.
