@@ -12238,6 +12238,8 @@
     <translation>dieser Cluster akzeptiert keine Drosselung (%1)</translation></message>
   <message><source>this login is not allowed to read the brokers' settings</source>
     <translation>diese Anmeldung darf die Einstellungen der Broker nicht lesen</translation></message>
+  <message><source>this login may not describe the cluster</source>
+    <translation>diese Anmeldung darf den Cluster nicht beschreiben (Describe)</translation></message>
   <message><source>throttle</source>
     <translation>Drosselung</translation></message>
   <message><source>throttle of broker %1</source>
@@ -13171,8 +13173,8 @@
     <translation>Erlauben, dass der Datenträger voll wird</translation></message>
   <message><source>Allow this data to be exposed</source>
     <translation>Offenlegung dieser Daten erlauben</translation></message>
-  <message><source>Allow this login to lose its access</source>
-    <translation>Erlauben, dass diese Anmeldung ihren Zugriff verliert</translation></message>
+  <message><source>Allow this loss of access</source>
+    <translation>Diesen Verlust des Zugriffs erlauben</translation></message>
   <message><source>Allow this loss of data</source>
     <translation>Diesen Datenverlust erlauben</translation></message>
   <message><source>Allow unreadable messages</source>
@@ -16799,6 +16801,8 @@
     <translation>Ein neues Topic mit einem solchen Namen stünde diesen Principals offen.</translation></message>
   <message><source>A partition is offline while its broker is stopped, and lost with that broker's disk.</source>
     <translation>Eine Partition ist offline, solange ihr Broker gestoppt ist, und geht mit dessen Datenträger verloren.</translation></message>
+  <message><source>A producer, a tool or a consumer without a group may rely on these ACLs, and would be refused. Kafka does not report such clients.</source>
+    <translation>Ein Producer, ein Werkzeug oder ein Consumer ohne Gruppe ist vielleicht auf diese ACLs angewiesen und würde abgewiesen. Kafka meldet solche Clients nicht.</translation></message>
   <message><source>A sample of the newest messages shrinks by more than half with zstd.</source>
     <translation>Eine Stichprobe der neuesten Nachrichten schrumpft mit zstd um mehr als die Hälfte.</translation></message>
   <message><source>A timestamp in the future stops retention in %1.</source>
@@ -16899,8 +16903,8 @@
     <translation>Gruppe löschen</translation></message>
   <message><source>Delete groups</source>
     <translation>Gruppen löschen</translation></message>
-  <message><source>Delete the broad ACLs. No group relies on them, and no topic that was written in the last day is left without a writer.</source>
-    <translation>Löschen Sie die weitreichenden ACLs. Keine Gruppe ist auf sie angewiesen, und kein Topic, in das in den letzten 24 Stunden geschrieben wurde, bleibt ohne Schreibberechtigten.</translation></message>
+  <message><source>Delete the broad ACLs.</source>
+    <translation>Löschen Sie die weitreichenden ACLs.</translation></message>
   <message><source>Delete the group.</source>
     <translation>Löschen Sie die Gruppe.</translation></message>
   <message><source>Delete the groups.</source>
@@ -17023,8 +17027,6 @@
     <translation>Soweit geprüft werden konnte, wurden keine Risiken gefunden.</translation></message>
   <message><source>No risks were found.</source>
     <translation>Es wurden keine Risiken gefunden.</translation></message>
-  <message><source>No running group relies on them, but a producer with another kind of login could.</source>
-    <translation>Keine laufende Gruppe ist auf sie angewiesen, möglicherweise aber ein Producer mit einer anderen Art der Anmeldung.</translation></message>
   <message><source>Not checked</source>
     <translation>Nicht geprüft</translation></message>
   <message><source>Not checked: %1.</source>
@@ -17239,6 +17241,8 @@
     <translation>Broker %1</translation></message>
   <message><source>broker %1 did not report its disks</source>
     <translation>Broker %1 hat seine Datenträger nicht gemeldet</translation></message>
+  <message><source>broker %1 is down</source>
+    <translation>Broker %1 ist ausgefallen</translation></message>
   <message><source>broker %1 or %2</source>
     <translation>Broker %1 oder %2</translation></message>
   <message><source>brokers that must not stop now</source>
@@ -17293,6 +17297,8 @@
     <translation>ungleich belegte Broker</translation></message>
   <message><source>skewed partitions</source>
     <translation>ungleich belegte Partitionen</translation></message>
+  <message><source>some disks and racks</source>
+    <translation>einige Datenträger und Racks</translation></message>
   <message><source>some groups</source>
     <translation>einige Gruppen</translation></message>
   <message><source>some partitions' messages</source>
@@ -17303,6 +17309,8 @@
     <translation>die Einstellungen einiger Topics</translation></message>
   <message><source>the ACLs</source>
     <translation>die ACLs</translation></message>
+  <message><source>the brokers %1 are down</source>
+    <translation>die Broker %1 sind ausgefallen</translation></message>
   <message><source>the brokers also accept logins that Kafka cannot list</source>
     <translation>die Broker akzeptieren auch Anmeldungen, die Kafka nicht auflisten kann</translation></message>
   <message><source>the brokers do not report the size of their disks</source>

@@ -12238,6 +12238,8 @@
     <translation>此集群不接受限流（%1）</translation></message>
   <message><source>this login is not allowed to read the brokers' settings</source>
     <translation>此登录身份无权读取 Broker 的配置</translation></message>
+  <message><source>this login may not describe the cluster</source>
+    <translation>此登录身份没有集群的 Describe 权限</translation></message>
   <message><source>throttle</source>
     <translation>限流</translation></message>
   <message><source>throttle of broker %1</source>
@@ -13171,8 +13173,8 @@
     <translation>允许磁盘被写满</translation></message>
   <message><source>Allow this data to be exposed</source>
     <translation>允许暴露这些数据</translation></message>
-  <message><source>Allow this login to lose its access</source>
-    <translation>允许此登录身份失去访问权限</translation></message>
+  <message><source>Allow this loss of access</source>
+    <translation>允许失去访问权限</translation></message>
   <message><source>Allow this loss of data</source>
     <translation>允许丢失这些数据</translation></message>
   <message><source>Allow unreadable messages</source>
@@ -16799,6 +16801,8 @@
     <translation>以此类名称新建的主题将对这些主体开放。</translation></message>
   <message><source>A partition is offline while its broker is stopped, and lost with that broker's disk.</source>
     <translation>Broker 停止期间其分区会离线；该 Broker 的磁盘损坏时，分区也随之丢失。</translation></message>
+  <message><source>A producer, a tool or a consumer without a group may rely on these ACLs, and would be refused. Kafka does not report such clients.</source>
+    <translation>生产者、工具或不属于任何组的消费者可能依赖这些 ACL，并会被拒绝。Kafka 不会报告此类客户端。</translation></message>
   <message><source>A sample of the newest messages shrinks by more than half with zstd.</source>
     <translation>最新消息的样本经 zstd 压缩后缩小了一半以上。</translation></message>
   <message><source>A timestamp in the future stops retention in %1.</source>
@@ -16899,8 +16903,8 @@
     <translation>删除组</translation></message>
   <message><source>Delete groups</source>
     <translation>删除组</translation></message>
-  <message><source>Delete the broad ACLs. No group relies on them, and no topic that was written in the last day is left without a writer.</source>
-    <translation>删除过宽的 ACL。没有组依赖这些 ACL，最近一天内有写入的主题也都仍有可写入的主体。</translation></message>
+  <message><source>Delete the broad ACLs.</source>
+    <translation>删除过宽的 ACL。</translation></message>
   <message><source>Delete the group.</source>
     <translation>删除该组。</translation></message>
   <message><source>Delete the groups.</source>
@@ -17023,8 +17027,6 @@
     <translation>在能够检查的范围内未发现风险。</translation></message>
   <message><source>No risks were found.</source>
     <translation>未发现风险。</translation></message>
-  <message><source>No running group relies on them, but a producer with another kind of login could.</source>
-    <translation>没有运行中的组依赖这些 ACL，但使用其他登录方式的生产者可能依赖。</translation></message>
   <message><source>Not checked</source>
     <translation>未检查</translation></message>
   <message><source>Not checked: %1.</source>
@@ -17239,6 +17241,8 @@
     <translation>Broker %1</translation></message>
   <message><source>broker %1 did not report its disks</source>
     <translation>Broker %1 未报告其磁盘</translation></message>
+  <message><source>broker %1 is down</source>
+    <translation>Broker %1 已宕机</translation></message>
   <message><source>broker %1 or %2</source>
     <translation>Broker %1 或 %2</translation></message>
   <message><source>brokers that must not stop now</source>
@@ -17293,6 +17297,8 @@
     <translation>数据倾斜的 Broker</translation></message>
   <message><source>skewed partitions</source>
     <translation>数据倾斜的分区</translation></message>
+  <message><source>some disks and racks</source>
+    <translation>部分磁盘和机架</translation></message>
   <message><source>some groups</source>
     <translation>部分组</translation></message>
   <message><source>some partitions' messages</source>
@@ -17303,6 +17309,8 @@
     <translation>部分主题的配置</translation></message>
   <message><source>the ACLs</source>
     <translation>ACL</translation></message>
+  <message><source>the brokers %1 are down</source>
+    <translation>Broker %1 已宕机</translation></message>
   <message><source>the brokers also accept logins that Kafka cannot list</source>
     <translation>Broker 还接受 Kafka 无法列出的登录身份</translation></message>
   <message><source>the brokers do not report the size of their disks</source>

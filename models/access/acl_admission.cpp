@@ -74,7 +74,7 @@ Result<QString> certificateName(const QString& name, const AclDialect& dialect) 
 }
 
 Result<QString> admittedPrincipal(const QString& typed, const AclDialect& dialect) {
-    const QString principal = principalOf(typed);
+    QString principal = principalOf(typed);
     const QString type = principal.section(u':', 0, 0);
     const QString name = principal.section(u':', 1).trimmed();
     if (name.isEmpty())
@@ -94,14 +94,14 @@ Result<QString> admittedPrincipal(const QString& typed, const AclDialect& dialec
 }
 
 Result<QString> admittedAddress(const QString& typed) {
-    const QString address = TRY(clientAddress(typed));
+    QString address = TRY(clientAddress(typed));
     if (address == u"0.0.0.0" || address == u"0:0:0:0:0:0:0:0")
         return matchesNobody(Text::tr("no client has the address %1; the host * stands for all").arg(shown(typed)));
     return address;
 }
 
 Result<QString> admittedHost(const QString& typed, const AclDialect& dialect) {
-    const QString host = typed.trimmed();
+    QString host = typed.trimmed();
     if (host.isEmpty())
         return matchesNobody(Text::tr("an ACL needs a host, or * for all"));
     if (host == kWildcard)
@@ -213,7 +213,7 @@ QString clientPrincipal(const QString& typed) {
 }
 
 Result<QString> clientAddress(const QString& typed) {
-    const QString host = typed.trimmed();
+    QString host = typed.trimmed();
     // Kafka shows the host of a group's member with a slash before it.
     const auto address =
         broker::security::hostAsKafkaWritesIt(host.sliced(host.startsWith(u'/') ? 1 : 0).toStdString());

@@ -39,6 +39,8 @@ PartitionFate fateWithoutQuorum(const client::PartitionState& partition, const Q
 
 QuorumFate quorumFate(const Result<QList<client::QuorumMember>>& members, const QSet<int>& gone) {
     using State = QuorumFate::State;
+    if (!members && members.error().code == ErrorCode::NotAuthorized)
+        return {.state = State::Unknown, .reason = Text::tr("this login may not describe the cluster")};
     if (!members && members.error().code != ErrorCode::Unsupported)
         return {.state = State::Unknown, .reason = members.error().why};
     QuorumFate fate;

@@ -27,7 +27,7 @@ constexpr std::array kHarmWords{
     HarmWords{HarmKind::Unreadable, "unreadable", QT_TRANSLATE_NOOP("Operations", "Allow unreadable messages")},
     HarmWords{HarmKind::WrongPartition, "wrong-partition",
               QT_TRANSLATE_NOOP("Operations", "Allow keys to change their partition")},
-    HarmWords{HarmKind::Lockout, "lockout", QT_TRANSLATE_NOOP("Operations", "Allow this login to lose its access")},
+    HarmWords{HarmKind::Lockout, "lockout", QT_TRANSLATE_NOOP("Operations", "Allow this loss of access")},
     HarmWords{HarmKind::FullDisk, "full-disk", QT_TRANSLATE_NOOP("Operations", "Allow the disk to fill up")},
 };
 

@@ -19,7 +19,7 @@ enum class HarmKind : int {
     Leak,           ///< Secret or personal data is stored without the protection that it should have.
     Unreadable,     ///< Consumers cannot decode messages, or decode them wrongly.
     WrongPartition, ///< A message misses the partition of its key.
-    Lockout,        ///< The user's own login loses the access that it needs to take the change back.
+    Lockout,        ///< The user's own login, or a client that the user did not name, loses its access.
     FullDisk,       ///< A broker runs out of disk space, which takes its log directory offline.
 };
 

@@ -65,7 +65,7 @@ QString runOf(const Frame& frame, const Line& line, const QList<series::ChartPoi
     for (const auto& point : run)
         points.append(pointAt(frame.xOf(point.timeMs), frame.yOf(point.value)));
     const QString colour = u" c%1"_s.arg(line.colour);
-    const QString stroke = pathElement((line.isForecast ? u"line forecast"_s : u"line"_s) + colour, points);
+    QString stroke = pathElement((line.isForecast ? u"line forecast"_s : u"line"_s) + colour, points);
     if (!line.isFilled)
         return stroke;
     points << pointAt(frame.xOf(run.last().timeMs), kBottom) << pointAt(frame.xOf(run.first().timeMs), kBottom);

@@ -1,6 +1,8 @@
 #include "models/review/access_facts.h"
 
 #include "models/access/alter_acls.h"
+#include "models/changes/batch_change.h"
+#include "models/operations/harm.h"
 #include "models/review/text.h"
 
 #include <set>
@@ -113,6 +115,14 @@ QList<access::GroupWork> AccessFacts::work(bool withStopped) const {
         all += access::workOf(description);
     }
     return all;
+}
+
+Fix withLockoutOfUnseenClients(Fix fix) {
+    const QString harm = Text::tr("A producer, a tool or a consumer without a group may rely on these ACLs, and would "
+                                  "be refused. Kafka does not report such clients.");
+    if (fix.change)
+        fix.change = changes::makeHarmfulBatch({fix.change}, {operations::HarmKind::Lockout, harm});
+    return fix;
 }
 
 PlainTable aclTable(const QList<AclRule>& rules) {

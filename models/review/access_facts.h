@@ -17,7 +17,7 @@ public:
     [[nodiscard]] access::AclDialect dialectOf(const client::AclRule& rule) const;
     /// Why the ACL matches nobody, or an empty text. An operation that its resource lacks does not count.
     [[nodiscard]] QString whyIneffective(client::AclRule rule) const;
-    /// Whether it is a super user, a broker or the login of this review. These are expected to have wide rights.
+    /// Whether it is a super user, a broker or the login of this review. These are expected to have broad access.
     [[nodiscard]] bool isAdministrator(const QString& principal) const { return m_administrators.contains(principal); }
     /// Whether the ACL allows more than one client needs, and its principal is no administrator.
     [[nodiscard]] bool isWide(const client::AclRule& rule) const;
@@ -35,6 +35,9 @@ private:
     QSet<QString> m_administrators;
     QStringList m_topics; ///< They are sorted.
 };
+
+/// Makes the fix a harm, because it takes away ACLs that a client without a group may be using.
+Fix withLockoutOfUnseenClients(Fix fix);
 
 /// A row for each ACL.
 PlainTable aclTable(const QList<client::AclRule>& rules);

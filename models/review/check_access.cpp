@@ -74,8 +74,6 @@ Finding missingUserFinding(const QString& principal, const QList<AclRule>& rules
         finding.doubted = Text::tr("no SCRAM login");
         finding.sentence = Text::tr("%1 has ACLs, but %2.").arg(access::shown(principal), finding.doubted);
         finding.certainty = Certainty::atMost(Text::tr("the brokers also accept logins that Kafka cannot list"));
-        finding.fix.sentence +=
-            u' ' + Text::tr("No running group relies on them, but a producer with another kind of login could.");
     }
     return finding;
 }
@@ -100,6 +98,8 @@ Result<Checked> findAclsWithoutUser(const Facts& facts) {
     for (const auto& [principal, rules] : byPrincipal.asKeyValueRange()) {
         auto& finding = checked.findings.emplaceBack(missingUserFinding(principal, rules, mayLogInOtherwise));
         finding.fix = acls.unlessOpening(finding.fix);
+        if (mayLogInOtherwise)
+            finding.fix = withLockoutOfUnseenClients(finding.fix);
     }
     return checked;
 }

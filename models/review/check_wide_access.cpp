@@ -37,8 +37,7 @@ QStringList topicsBeingWritten(const Facts& facts) {
 class Narrowing {
 public:
     Narrowing(const Facts& facts, const AccessFacts& acls, const QList<AclRule>& narrowRules)
-        : m_facts(facts)
-        , m_acls(acls)
+        : m_acls(acls)
         , m_narrow(narrowRules, acls.evaluator().settings())
         , m_written(topicsBeingWritten(facts)) {
         for (const auto& work : acls.work(true))
@@ -49,7 +48,7 @@ public:
             }
     }
 
-    /// `wide` are the broad ACLs of one principal. It returns nothing if they would take too many replacements.
+    /// `wide` are the broad ACLs of one principal. It returns nothing if no short list can replace them.
     [[nodiscard]] std::optional<QList<AclRule>> replacementsOf(const QList<AclRule>& wide) const {
         std::set<AclRule> kept;
         for (const auto& rule : wide) {
@@ -92,41 +91,18 @@ private:
                     keep(rule, principal, name, AclOperation::Read, kept);
     }
 
-    /// Returns false if a topic's producers cannot be kept running.
+    /// Returns false if anyone may be the producer of a topic, so that only another broad ACL would keep it running.
     bool keepWrites(const AclRule& rule, std::set<AclRule>& kept) const {
         for (const auto& topic : access::namesCoveredBy(rule, m_written)) {
             const bool isForAnyone = m_acls.isWide(
                 {.name = topic, .principal = rule.principal, .host = rule.host, .operation = AclOperation::Write});
-            if (isForAnyone && hasOwnWriter(topic))
-                continue;
-            const QStringList writers = isForAnyone ? knownLogins() : QStringList{rule.principal};
-            if (writers.isEmpty() || kept.size() > kReplacementsMax)
+            if (isForAnyone || kept.size() > kReplacementsMax)
                 return false;
-            for (const auto& principal : writers)
-                keep(rule, principal, topic, AclOperation::Write, kept);
+            keep(rule, rule.principal, topic, AclOperation::Write, kept);
         }
         return true;
     }
 
-    [[nodiscard]] bool hasOwnWriter(const QString& topic) const {
-        return std::ranges::any_of(m_narrow.principalsOn(AclResource::Topic, topic), [&](const QString& principal) {
-            return !m_acls.isAdministrator(principal) &&
-                   m_narrow.allows({principal, {}, AclResource::Topic, topic}, AclOperation::Write);
-        });
-    }
-
-    /// The SCRAM users, and the certificates that ACLs name.
-    [[nodiscard]] QStringList knownLogins() const {
-        QStringList all = m_narrow.principals().filter(u"CN="_s);
-        for (const auto& user : m_facts.users.value_or(QList<client::ScramUser>()))
-            all.append(u"User:"_s + user.name);
-        all.removeIf([this](const QString& each) {
-            return m_narrow.settings().superUsers.contains(each) || each != access::clientPrincipal(each);
-        });
-        return all;
-    }
-
-    const Facts& m_facts;
     const AccessFacts& m_acls;
     access::Evaluator m_narrow; ///< It lacks the broad ACLs of all principals.
     QStringList m_written;
@@ -151,12 +127,10 @@ Fix narrowingFix(const QList<AclRule>& wide, const std::optional<QList<AclRule>>
         return {Text::tr("Give each client the ACLs for its own topics, and then delete the broad ones. Kafka does not "
                          "say which clients rely on them.")};
     const auto count = static_cast<int>(replacements->size());
-    return {count == 0
-                ? Text::tr("Delete the broad ACLs. No group relies on them, and no topic that was written in the "
-                           "last day is left without a writer.")
-                : Text::tr("Replace the broad ACLs with %n narrower one(s), for what groups read and what was "
-                           "written in the last day.",
-                           nullptr, count),
+    return {count == 0 ? Text::tr("Delete the broad ACLs.")
+                       : Text::tr("Replace the broad ACLs with %n narrower one(s), for what groups read and what was "
+                                  "written in the last day.",
+                                  nullptr, count),
             Text::tr("Narrow access"), access::AlterAcls{*replacements, wide}};
 }
 
@@ -207,8 +181,8 @@ Result<Checked> findWideAccess(const Facts& facts) {
             finding.fix = {Text::tr("Make sure that the brokers do not rely on these ACLs, and then narrow them. "
                                     "Brokers that lose ClusterAction stop replicating.")};
         else
-            finding.fix =
-                acls.unlessOpening(narrowingFix(own, seesAllClients ? narrowing.replacementsOf(own) : std::nullopt));
+            finding.fix = withLockoutOfUnseenClients(
+                acls.unlessOpening(narrowingFix(own, seesAllClients ? narrowing.replacementsOf(own) : std::nullopt)));
         checked.findings.append(finding);
     }
     return checked;

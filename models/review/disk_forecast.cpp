@@ -9,11 +9,21 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Kafka does not name the file system, but those that differ are hardly ever equally full.
+qint64 bytesOfReplicas(const QList<client::LogDirectory>& directories) {
+    qint64 bytes = 0;
+    for (const auto& directory : directories)
+        for (const auto& replica : directory.replicas)
+            bytes += replica.bytes;
+    return bytes;
+}
+
+/// Kafka does not name the file system. Those that differ are equally full only if they hold the same replicas, and
+/// then one of them has not used enough space for all.
 bool isOnVolume(const client::LogDirectory& directory, const Volume& volume) {
     constexpr qint64 kPartsOfVolume = 10'000;
     constexpr qint64 kWrittenMeanwhileMin = 1'000'000;
     return directory.totalBytes == volume.totalBytes &&
+           volume.replicaBytes + bytesOfReplicas({directory}) <= volume.totalBytes - volume.usableBytes &&
            std::abs(directory.usableBytes - volume.usableBytes) <=
                std::max(kWrittenMeanwhileMin, volume.totalBytes / kPartsOfVolume);
 }
@@ -25,6 +35,7 @@ void addDirectory(QList<Volume>& volumes, int broker, const client::LogDirectory
     if (!volume->brokers.contains(broker))
         volume->brokers.append(broker);
     volume->replicas += directory.replicas.keys();
+    volume->replicaBytes += bytesOfReplicas({directory});
 }
 
 double gainMaxOf(const StoredTopic& topic, const PartitionLog& log, const PartitionGrowth& growth) {
@@ -75,14 +86,6 @@ QMap<qint64, double> measuredOn(const Volume& volume, const Facts& facts) {
     if (volume.brokers.size() > 1 || facts.directories->value(broker).size() > 1)
         return {};
     return facts.storage.measuredBytes.value(broker);
-}
-
-qint64 bytesOfReplicas(const QList<client::LogDirectory>& directories) {
-    qint64 bytes = 0;
-    for (const auto& directory : directories)
-        for (const auto& replica : directory.replicas)
-            bytes += replica.bytes;
-    return bytes;
 }
 
 /// The topics that make up most of what the volume gains.

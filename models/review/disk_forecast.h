@@ -15,6 +15,7 @@ struct Volume {
     qint64 totalBytes = 0;
     qint64 usableBytes = 0;
     QList<client::TopicPartition> replicas = {};
+    qint64 replicaBytes = 0;
 };
 /// Directories that are offline or do not report their size are left out. The facts must have directories.
 QList<Volume> volumesOf(const Facts& facts);

@@ -32,7 +32,7 @@ Result<T> explained(Result<T> result, const QString& part) {
 template <class Map>
 class Answers {
 public:
-    void add(const Map::key_type& key, Map::mapped_type value) { m_all.insert(key, std::move(value)); }
+    void add(const Map::key_type& key, const Map::mapped_type& value) { m_all.insert(key, value); }
     void addFailure(const Error& error) { m_failure = error; }
     Result<Map> result(const QString& part) const {
         if (m_all.isEmpty() && m_failure)

@@ -1,7 +1,10 @@
 #include "models/review/review.h"
 
 #include "models/changes/cluster_reads.h"
+#include "models/maintenance/placement.h"
 #include "models/review/text.h"
+
+#include <set>
 
 namespace models::review {
 
@@ -17,9 +20,27 @@ bool hasOfflinePartition(const Facts& facts) {
     });
 }
 
+/// A broker that is down and holds no replica may have been retired.
+QList<int> missingBrokers(const Facts& facts) {
+    std::set<int> ids;
+    for (const auto& topic : facts.metadata.topics)
+        for (const auto& partition : topic.partitions)
+            ids.insert(partition.replicas.begin(), partition.replicas.end());
+    for (const auto& broker : facts.metadata.brokers)
+        ids.erase(broker.id);
+    return {ids.begin(), ids.end()};
+}
+
 /// The gaps that all checks share.
 QList<Gap> hiddenParts(const Facts& facts) {
     QList<Gap> gaps;
+    if (const auto down = missingBrokers(facts); !down.isEmpty())
+        gaps.append({.kind = {},
+                     .title = Text::tr("some disks and racks"),
+                     .reason = down.size() == 1
+                                   ? Text::tr("broker %1 is down").arg(down.first())
+                                   : Text::tr("the brokers %1 are down").arg(maintenance::brokerList(down)),
+                     .isOutage = true});
     if (!facts.topicVisibility.isExact())
         gaps.append({{}, Text::tr("some topics"), facts.topicVisibility.reason});
     if (facts.topicSettings && facts.topicSettings->size() < facts.metadata.topics.size())

@@ -62,7 +62,7 @@ private slots:
                 kinds.append(spec->kind);
             return kinds.join(u' ');
         };
-        QCOMPARE(at("dev", "flow-list"), u"overview flow alerts"_s);
+        QCOMPARE(at("dev", "flow-list"), u"overview review flow alerts"_s);
         QCOMPARE(at("dev", "backups"), u"brokers settings state backups"_s);
         QCOMPARE(at("dev", "metrics"), u"brokers settings metrics state backups"_s);
         QCOMPARE(at("dev", "ksql"), u"connectors mirrors ksql"_s);

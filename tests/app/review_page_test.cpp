@@ -93,7 +93,12 @@ private slots:
             keepPicture(rig, u"one"_s);
             rig.trigger(u"review.fix"_s);
             UNTIL(rig.desk().dialog() != nullptr);
-            rig.find<QCheckBox>(u"Allow this loss of data"_s)->click();
+            const auto consent = [&rig] {
+                const auto boxes = rig.desk().dialog()->findChildren<QCheckBox*>();
+                const auto found = std::ranges::find(boxes, u"Allow this loss of data"_s, &QCheckBox::text);
+                return found == boxes.end() ? nullptr : *found;
+            };
+            tests::waitUntil(u"the harm's check box"_s, consent)->click();
             tests::CountingUser(rig.desk()).confirm(u"forgotten"_s);
             UNTIL(rig.text().contains(u"No risks were found"));
             REQUIRE(rig.text().contains(u"What was checked"));

@@ -57,6 +57,7 @@ QMap<QString, Target> makeSubjects() {
         {u"limits"_s, u"services.md"_s},
         {u"state"_s, u"state.md"_s},
         {u"compare"_s, u"state.md#compare-two-clusters"_s},
+        {u"review"_s, u"review.md"_s},
         {u"backups"_s, u"backups.md"_s},
         {u"audit"_s, u"operate.md#see-who-changed-what"_s},
         {u"experiments"_s, u"lab.md"_s},

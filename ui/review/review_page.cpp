@@ -102,7 +102,7 @@ QWidget* ReviewPage::makeListCard(QWidget* parent) {
     m_notChecked = new widgets::PlainLabel({}, m_foot, theme::Face::Text, theme::Ink::Secondary);
     auto* line = new QHBoxLayout;
     line->setContentsMargins(kListMargin, 13, kListMargin, 10);
-    line->addWidget(m_notChecked->shrinkable());
+    line->addWidget(m_notChecked->lines(2));
     auto* foot = new QVBoxLayout(m_foot);
     foot->setContentsMargins({});
     foot->setSpacing(0);

@@ -24,6 +24,10 @@ struct Writer {
 
 const std::array kWriters{
     Writer{"acl export --output", "acl export -o out", "acl export -o out", "work", "work"},
+    Writer{"review --report", "review --report out", "review --report out", "work", "work"},
+    Writer{"finding list --report", "finding list --report out", "finding list --report out", "work", "work"},
+    Writer{"group diagnose --report", "group diagnose billing --report out", "group diagnose billing --report out",
+           "work", "work"},
     Writer{"group export --output", "group export billing -o out", "group export billing -o out", "work", "work"},
     Writer{"state export --output", "state export -o out", "state export -o out", "work", "work"},
     Writer{"state plan --output", "state plan ../state.yaml -o out", "state plan ../state.yaml -o out", "work", "work"},

@@ -221,8 +221,12 @@ def fixes_keep_clients_running(admin: AdminClient) -> None:
     found = access_findings()
     equal("the findings", sorted(found),
           ["acl-without-topic", "acl-without-user:User:gone", "ineffective-acl:deny", "wide-access:User:ana"])
+    before = stored(admin)
+    for finding in ("wide-access:User:ana", "acl-without-user:User:gone"):  # Kafka cannot say who else uses them.
+        ask("finding", "fix", finding, "--yes", code=3)
+    equal("the ACLs after fixes whose harm was not allowed", stored(admin), before)
     for finding in found:
-        ask("finding", "fix", finding, "--yes")
+        ask("finding", "fix", finding, "--yes", "--allow", "lockout")
     equal("the findings after their fixes", access_findings(), {})
     check("the consumer and the producer keep running", can_commit(consumer) and can_write(producer, "orders"))
     client = AdminClient(settings("ana"))

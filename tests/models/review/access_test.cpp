@@ -1,6 +1,7 @@
 // The checks of access, with the harmless ACLs that look like their risks.
 #include "models/access/alter_acls.h"
 #include "models/access/evaluator.h"
+#include "models/changes/batch_change.h"
 #include "tests/models/review/facts_builder.h"
 #include "tests/support/test_registry.h"
 
@@ -45,7 +46,7 @@ class AccessReviewTest : public QObject {
     }
     static models::access::Evaluator applyFixes(FactsBuilder& built) {
         for (const auto& finding : findingsOf(built))
-            if (const auto* change = finding.fix.change.as<models::access::AlterAcls>()) {
+            if (const auto* change = changes::partsOf(finding.fix.change).first().as<models::access::AlterAcls>()) {
                 built.facts.acls->removeIf([change](const auto& rule) { return change->remove.contains(rule); });
                 built.facts.acls->append(change->add);
             }
@@ -91,10 +92,13 @@ private slots:
             {acl(u"*"_s, Operation::All, u"*"_s), acl(u"ben"_s, Operation::Read, u"billing"_s, Resource::Group)});
         QCOMPARE(idsOf(built), QStringList{u"wide-access:User:*"_s});
         QCOMPARE(findingsOf(built).first().severity, Severity::Severe);
+        built.facts.acls->append(acl(u"ana"_s, Operation::Write, u"orders"_s));
+        QVERIFY(!findingsOf(built).first().fix.change); // Anyone else may be writing to orders, too.
+
+        built.facts.uses[u"orders"_s].lastWriteMs.value = kTestNowMs - 3 * kTestDayMs;
         const auto after = applyFixes(built);
         QCOMPARE(idsOf(built), QStringList());
-        QVERIFY(may(after, u"ben"_s, Operation::Read, u"payments"_s) &&
-                may(after, u"ana"_s, Operation::Write, u"orders"_s));
+        QVERIFY(may(after, u"ben"_s, Operation::Read, u"payments"_s));
         QVERIFY(!may(after, u"ana"_s, Operation::Read, u"payments"_s) &&
                 !may(after, u"new"_s, Operation::Write, u"orders"_s));
     }

@@ -45,6 +45,15 @@ private slots:
         QCOMPARE(result.gaps.size(), 1);
         QVERIFY(result.hadOutage());
     }
+    void aBrokerThatIsDownIsAGapWhileItHoldsReplicas() {
+        FactsBuilder cluster;
+        cluster.topic(u"orders"_s).facts.metadata.brokers.removeLast();
+        const auto result = review::review(cluster.facts, {});
+        QCOMPARE(notCheckedLine(result), u"Not checked: some disks and racks, because broker 3 is down."_s);
+        QVERIFY(result.hadOutage());
+        cluster.partition({u"orders"_s, 0}).replicas = {1, 2};
+        QVERIFY(review::review(cluster.facts, {}).gaps.isEmpty());
+    }
     void manyChecksWithOneReasonAreCounted() {
         Review result;
         for (const auto& title : {u"racks"_s, u"replicas"_s, u"elections"_s, u"growth"_s})

@@ -139,8 +139,11 @@ private slots:
         FactsBuilder cluster;
         cluster.topic(u"clicks"_s).set(u"clicks"_s, u"retention.ms"_s, u"-1"_s);
         writeEvenly(cluster, u"clicks"_s, {100 * kTestGb, 5});
+        QVERIFY(cluster.findings(u"disk-fills"_s).isEmpty()); // Each of three equal disks holds one replica.
+        for (auto& directories : *cluster.facts.directories)
+            directories.first().usableBytes = 600 * kTestGb;
         const auto forecast = cluster.findings(u"disk-fills"_s).value(0).evidence.forecast.value();
-        QCOMPARE((forecast.fullAtMs - kTestNowMs + kTestHourMs / 2) / kTestHourMs, 15 * 24);
+        QCOMPARE((forecast.fullAtMs - kTestNowMs + kTestHourMs / 2) / kTestHourMs, 10 * 24);
     }
 
     void aMeasuredGrowthIsNoLongerAnEstimate() {

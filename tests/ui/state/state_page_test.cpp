@@ -171,6 +171,7 @@ private slots:
         QCOMPARE(samsa(u"cluster up next --brokers 1 --port %1"_s.arg(tests::ClusterHome::freePorts())).code, 0);
         for (const auto& name : {u"test-a"_s, longName, u"latest-a"_s})
             QCOMPARE(samsa(u"topic create %1 --partitions 2 --set retention.ms=9d -c next --yes"_s.arg(name)).code, 0);
+        QCOMPARE(samsa(u"topic create Only_Here --partitions 1 -c dev --yes"_s).code, 0);
         EVENTUALLY(window.services->session(u"local:next"_s));
         window.main().go({u"local:dev"_s, u"compare"_s, {}, {{u"source"_s, u"next"_s}, {u"filter"_s, u"test-*"_s}}});
         EVENTUALLY(window.rows(rows) == 2);
@@ -189,11 +190,11 @@ private slots:
         EVENTUALLY(window.rows(rows) == 1 && window.cell(0, 1, rows) == longName);
         QCOMPARE(samsa(u"topic describe test-a -c dev"_s).code, 0);
 
-        window.main().go({u"local:dev"_s, u"compare"_s, {}, {{u"source"_s, u"next"_s}, {u"filter"_s, u"old_*"_s}}});
-        EVENTUALLY(window.rows(rows) == 1 && window.cell(0, 1, rows) == u"Old_Logs");
+        window.main().go({u"local:dev"_s, u"compare"_s, {}, {{u"source"_s, u"next"_s}, {u"filter"_s, u"only_*"_s}}});
+        EVENTUALLY(window.rows(rows) == 1 && window.cell(0, 1, rows) == u"Only_Here");
         STEP(promoteFirstRow());
         QCOMPARE(window.main().place().cluster, u"local:next"_s);
-        QCOMPARE(samsa(u"topic describe Old_Logs -c next"_s).code, 0);
+        QCOMPARE(samsa(u"topic describe Only_Here -c next"_s).code, 0);
     }
 
     void whatCouldNotBeReadIsNeitherEmptyNorAMatch() {
