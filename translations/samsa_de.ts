@@ -751,8 +751,6 @@
     <translation><numerusform>%Ln Mitglied ist bei- und wieder ausgetreten.</numerusform><numerusform>%Ln Mitglieder sind bei- und wieder ausgetreten.</numerusform></translation></message>
   <message numerus="yes"><source>%Ln member(s) left</source>
     <translation><numerusform>%Ln Mitglied ausgetreten</numerusform><numerusform>%Ln Mitglieder ausgetreten</numerusform></translation></message>
-  <message numerus="yes"><source>%Ln message(s) expired unread</source>
-    <translation><numerusform>%Ln Nachricht ungelesen verfallen</numerusform><numerusform>%Ln Nachrichten ungelesen verfallen</numerusform></translation></message>
   <message><source>A member joined and left again</source>
     <translation>Ein Mitglied ist bei- und wieder ausgetreten</translation></message>
   <message><source>A part of the period is unknown because %1.</source>
@@ -765,6 +763,8 @@
     <translation>Etwa %1 Nachrichten im bekannten Teil dieses Zeitraums.</translation></message>
   <message><source>About %1 messages in this period.</source>
     <translation>Etwa %1 Nachrichten in diesem Zeitraum.</translation></message>
+  <message numerus="yes"><source>About %Ln message(s) expired unread</source>
+    <translation><numerusform>Etwa %Ln Nachricht ungelesen verfallen</numerusform><numerusform>Etwa %Ln Nachrichten ungelesen verfallen</numerusform></translation></message>
   <message><source>About one message in this period.</source>
     <translation>Etwa eine Nachricht in diesem Zeitraum.</translation></message>
   <message><source>All %1 members were replaced</source>
@@ -6219,8 +6219,6 @@
     <translation>Samsa hat die Gruppe %1 lang beobachtet und kein Mitglied gesehen.</translation></message>
   <message><source>Samsa is still watching this group.</source>
     <translation>Samsa beobachtet diese Gruppe noch.</translation></message>
-  <message numerus="yes"><source>Samsa saw %Ln message(s) expire before the group read them.</source>
-    <translation><numerusform>Samsa sah %Ln Nachricht verfallen, bevor die Gruppe sie gelesen hatte.</numerusform><numerusform>Samsa sah %Ln Nachrichten verfallen, bevor die Gruppe sie gelesen hatte.</numerusform></translation></message>
   <message><source>Samsa sees progress only through commits. The consumers may have started at the end, or may store their offsets elsewhere.</source>
     <translation>Samsa erkennt Fortschritt nur an Commits. Die Consumer haben vielleicht am Ende begonnen oder speichern ihre Offsets anderswo.</translation></message>
   <message><source>Since about %1, they have been writing %2, up from %3 in the previous %4.</source>
@@ -13644,6 +13642,8 @@
     <translation>Ein Datenträger von Broker %1 ist fast voll.</translation></message>
   <message><source>A disk of broker %1 was nearly full.</source>
     <translation>Ein Datenträger von Broker %1 war fast voll.</translation></message>
+  <message numerus="yes"><source>About %Ln message(s) expired before group %1 read them.</source>
+    <translation><numerusform>Etwa %Ln Nachricht ist verfallen, bevor Gruppe %1 sie gelesen hat.</numerusform><numerusform>Etwa %Ln Nachrichten sind verfallen, bevor Gruppe %1 sie gelesen hat.</numerusform></translation></message>
   <message><source>Backup</source>
     <translation>Sicherung</translation></message>
   <message><source>Backup too old</source>
@@ -13770,8 +13770,6 @@
     <translation><numerusform>In %1 Partition von %2 sind Replikate nicht synchron.</numerusform><numerusform>In %1 Partitionen von %2 sind Replikate nicht synchron.</numerusform></translation></message>
   <message><source>Resume broker %1</source>
     <translation>Broker %1 fortsetzen</translation></message>
-  <message numerus="yes"><source>Samsa saw %Ln message(s) expire before group %1 read them.</source>
-    <translation><numerusform>Samsa hat %Ln Nachricht verfallen sehen, bevor Gruppe %1 sie gelesen hat.</numerusform><numerusform>Samsa hat %Ln Nachrichten verfallen sehen, bevor Gruppe %1 sie gelesen hat.</numerusform></translation></message>
   <message><source>Schema registry down</source>
     <translation>Schema Registry ausgefallen</translation></message>
   <message><source>See activity</source>

@@ -44,12 +44,12 @@
     <translation><numerusform>%Ln member joined and left again.</numerusform><numerusform>%Ln members joined and left again.</numerusform></translation></message>
   <message numerus="yes"><source>%Ln member(s) left</source>
     <translation><numerusform>%Ln member left</numerusform><numerusform>%Ln members left</numerusform></translation></message>
-  <message numerus="yes"><source>%Ln message(s) expired unread</source>
-    <translation><numerusform>%Ln message expired unread</numerusform><numerusform>%Ln messages expired unread</numerusform></translation></message>
   <message numerus="yes"><source>About %1 known message(s)</source>
     <translation><numerusform>About %1 known message</numerusform><numerusform>About %1 known messages</numerusform></translation></message>
   <message numerus="yes"><source>About %1 message(s)</source>
     <translation><numerusform>About %1 message</numerusform><numerusform>About %1 messages</numerusform></translation></message>
+  <message numerus="yes"><source>About %Ln message(s) expired unread</source>
+    <translation><numerusform>About %Ln message expired unread</numerusform><numerusform>About %Ln messages expired unread</numerusform></translation></message>
   <message numerus="yes"><source>At least %1 message(s)</source>
     <translation><numerusform>At least %1 message</numerusform><numerusform>At least %1 messages</numerusform></translation></message>
   <message numerus="yes"><source>At least %Ln member(s) joined and left again.</source>
@@ -340,8 +340,6 @@
     <translation><numerusform>Its members have joined again %Ln time, about every %1.</numerusform><numerusform>Its members have joined again %Ln times, about every %1.</numerusform></translation></message>
   <message numerus="yes"><source>Samsa has seen no acknowledgement for %1, although messages wait and Kafka still counts %Ln member(s) as alive.</source>
     <translation><numerusform>Samsa has seen no acknowledgement for %1, although messages wait and Kafka still counts %Ln member as alive.</numerusform><numerusform>Samsa has seen no acknowledgement for %1, although messages wait and Kafka still counts %Ln members as alive.</numerusform></translation></message>
-  <message numerus="yes"><source>Samsa saw %Ln message(s) expire before the group read them.</source>
-    <translation><numerusform>Samsa saw %Ln message expire before the group read it.</numerusform><numerusform>Samsa saw %Ln messages expire before the group read them.</numerusform></translation></message>
   <message numerus="yes"><source>The group has %Ln member(s), but none has that assignment.</source>
     <translation><numerusform>The group has %Ln member, but it does not have that assignment.</numerusform><numerusform>The group has %Ln members, but none has that assignment.</numerusform></translation></message>
   <message numerus="yes"><source>Up to %Ln message(s) were deleted before the group read them.</source>
@@ -659,6 +657,8 @@
     <translation><numerusform>%Ln partition was under min ISR.</numerusform><numerusform>%Ln partitions were under min ISR.</numerusform></translation></message>
   <message numerus="yes"><source>%Ln partition(s) were under-replicated.</source>
     <translation><numerusform>%Ln partition was under-replicated.</numerusform><numerusform>%Ln partitions were under-replicated.</numerusform></translation></message>
+  <message numerus="yes"><source>About %Ln message(s) expired before group %1 read them.</source>
+    <translation><numerusform>About %Ln message expired before group %1 read it.</numerusform><numerusform>About %Ln messages expired before group %1 read them.</numerusform></translation></message>
   <message numerus="yes"><source>Group %1 is %2 message(s) behind.</source>
     <translation><numerusform>Group %1 is %2 message behind.</numerusform><numerusform>Group %1 is %2 messages behind.</numerusform></translation></message>
   <message numerus="yes"><source>Nobody can read or write %1 partition(s) of %2, because no leader answers.</source>
@@ -667,8 +667,6 @@
     <translation><numerusform>Producers with acks=all cannot write to %1 partition of %2, because too few replicas are in sync.</numerusform><numerusform>Producers with acks=all cannot write to %1 partitions of %2, because too few replicas are in sync.</numerusform></translation></message>
   <message numerus="yes"><source>Replicas are out of sync in %1 partition(s) of %2.</source>
     <translation><numerusform>Replicas are out of sync in %1 partition of %2.</numerusform><numerusform>Replicas are out of sync in %1 partitions of %2.</numerusform></translation></message>
-  <message numerus="yes"><source>Samsa saw %Ln message(s) expire before group %1 read them.</source>
-    <translation><numerusform>Samsa saw %Ln message expire before group %1 read it.</numerusform><numerusform>Samsa saw %Ln messages expire before group %1 read them.</numerusform></translation></message>
   <message numerus="yes"><source>The cluster has no quorum, and cannot elect leaders until you start %n more broker(s).</source>
     <translation><numerusform>The cluster has no quorum, and cannot elect leaders until you start %n more broker.</numerusform><numerusform>The cluster has no quorum, and cannot elect leaders until you start %n more brokers.</numerusform></translation></message>
 </context>

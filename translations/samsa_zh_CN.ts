@@ -751,8 +751,6 @@
     <translation><numerusform>%Ln 个成员加入后又离开。</numerusform></translation></message>
   <message numerus="yes"><source>%Ln member(s) left</source>
     <translation><numerusform>%Ln 个成员离开</numerusform></translation></message>
-  <message numerus="yes"><source>%Ln message(s) expired unread</source>
-    <translation><numerusform>%Ln 条消息未读即过期</numerusform></translation></message>
   <message><source>A member joined and left again</source>
     <translation>一个成员加入后又离开</translation></message>
   <message><source>A part of the period is unknown because %1.</source>
@@ -765,6 +763,8 @@
     <translation>此时间段的已知部分约有 %1 条消息。</translation></message>
   <message><source>About %1 messages in this period.</source>
     <translation>此时间段内约有 %1 条消息。</translation></message>
+  <message numerus="yes"><source>About %Ln message(s) expired unread</source>
+    <translation><numerusform>约 %Ln 条消息未读即过期</numerusform></translation></message>
   <message><source>About one message in this period.</source>
     <translation>此时间段内约有 1 条消息。</translation></message>
   <message><source>All %1 members were replaced</source>
@@ -6219,8 +6219,6 @@
     <translation>在观察的 %1 内，Samsa 未看到任何成员。</translation></message>
   <message><source>Samsa is still watching this group.</source>
     <translation>Samsa 仍在观察此组。</translation></message>
-  <message numerus="yes"><source>Samsa saw %Ln message(s) expire before the group read them.</source>
-    <translation><numerusform>Samsa 发现 %Ln 条消息在该组读取前已过期。</numerusform></translation></message>
   <message><source>Samsa sees progress only through commits. The consumers may have started at the end, or may store their offsets elsewhere.</source>
     <translation>Samsa 只能通过提交了解进度。消费者可能是从末尾开始读取的，也可能把偏移量保存在别处。</translation></message>
   <message><source>Since about %1, they have been writing %2, up from %3 in the previous %4.</source>
@@ -13644,6 +13642,8 @@
     <translation>Broker %1 的一个磁盘将满。</translation></message>
   <message><source>A disk of broker %1 was nearly full.</source>
     <translation>Broker %1 的一个磁盘曾接近写满。</translation></message>
+  <message numerus="yes"><source>About %Ln message(s) expired before group %1 read them.</source>
+    <translation><numerusform>约 %Ln 条消息在组 %1 读取前过期。</numerusform></translation></message>
   <message><source>Backup</source>
     <translation>备份</translation></message>
   <message><source>Backup too old</source>
@@ -13770,8 +13770,6 @@
     <translation><numerusform>%2 的 %1 个分区中有副本未同步。</numerusform></translation></message>
   <message><source>Resume broker %1</source>
     <translation>恢复 Broker %1</translation></message>
-  <message numerus="yes"><source>Samsa saw %Ln message(s) expire before group %1 read them.</source>
-    <translation><numerusform>Samsa 观察到 %Ln 条消息在组 %1 读取前过期。</numerusform></translation></message>
   <message><source>Schema registry down</source>
     <translation>Schema Registry 宕机</translation></message>
   <message><source>See activity</source>

@@ -1,6 +1,8 @@
 // `samsa group timeline`.
+#include "models/activity/misdated_times.h"
 #include "models/activity/past_jobs.h"
 #include "models/activity/period_options.h"
+#include "models/activity/point_source.h"
 #include "models/activity/text.h"
 #include "models/inventory/change_finder.h"
 #include "models/inventory/group_changes.h"
@@ -18,48 +20,6 @@ using series::SeriesKey;
 
 namespace {
 
-/// One figure of a point.
-struct PointValue {
-    qint64 value = -1;
-    Knowledge knowledge = Knowledge::Unknown;
-    QString reason = {}; ///< Why it is not exact.
-};
-
-/// What the cluster remembers of one series, and what the window has watched of it.
-struct PointSource {
-    series::Reconstruction past;
-    series::Pieces watched;
-
-    [[nodiscard]] QString reasonIn(qint64 fromMs, qint64 toMs) const {
-        const auto doubt = std::ranges::upper_bound(past.doubts, fromMs, {}, &series::Doubt::toMs);
-        return doubt != past.doubts.end() && doubt->fromMs < toMs ? doubt->reason : QString();
-    }
-
-    [[nodiscard]] PointValue amountIn(qint64 fromMs, qint64 toMs) const {
-        const series::Total total = series::totalOf(past.pieces, fromMs, toMs);
-        QString reason = reasonIn(fromMs, toMs);
-        if (total.isExact && reason.isEmpty())
-            return {std::llround(total.amount), Knowledge::Reconstructed};
-        if (const series::Total seen = series::totalOf(watched, fromMs, toMs); seen.isExact)
-            return {std::llround(seen.amount), Knowledge::Watched};
-        if (reason.isEmpty())
-            reason = Text::tr("only a part of the step is known");
-        const bool isKnown = total.isExact || total.amount >= 1;
-        return isKnown ? PointValue{std::llround(total.amount), Knowledge::Reconstructed, reason}
-                       : PointValue{.reason = reason};
-    }
-
-    [[nodiscard]] PointValue levelAt(qint64 timeMs, qint64 reconstructed) const {
-        const auto doubt = std::ranges::upper_bound(past.doubts, timeMs, {}, &series::Doubt::toMs);
-        const bool hasDoubt = doubt != past.doubts.end() && doubt->fromMs <= timeMs;
-        const QString reason = hasDoubt && (reconstructed < 0 || !doubt->isUnknown) ? doubt->reason : QString();
-        const auto seen = series::overlapping(watched, timeMs, timeMs + 1);
-        if (!reason.isEmpty() && !seen.empty() && seen.front().source == series::Source::Watched)
-            return {std::llround(seen.front().value()), Knowledge::Watched};
-        return {reconstructed, reconstructed < 0 ? Knowledge::Unknown : Knowledge::Reconstructed, reason};
-    }
-};
-
 /// The line of reading ends where a partition's next commit is still expected. This adds what the others have committed
 /// since, so that the last step does not look as if the group had stopped.
 void addLastCommits(series::Reconstruction& read, const GroupPast& past) {
@@ -73,10 +33,9 @@ void addLastCommits(series::Reconstruction& read, const GroupPast& past) {
     read.doubts.append({fromMs, toMs, false, Text::tr("reading is known only up to the last commit")});
 }
 
-/// Points are whole unless the cluster's past has a doubt, which the end of the line of reading is not.
-Certainty certaintyOf(const GroupPast& past, const QList<SeriesKey>& keys) {
-    for (const SeriesKey& key : keys)
-        if (const auto doubts = past.series.value(key).doubts; !doubts.isEmpty())
+Certainty certaintyOf(const std::array<PointSource, 3>& sources) {
+    for (const PointSource& source : sources)
+        if (const auto doubts = source.openDoubts(); !doubts.isEmpty())
             return Certainty::atLeast(doubts.first().reason);
     return {};
 }
@@ -192,20 +151,24 @@ Result<operations::Answer> groupTimeline(const operations::Arguments& arguments,
     const auto watched = reconstructor->readWatched(context.cluster().key, keys, period.fromMs, period.toMs);
     past.problems.removeIf(
         [&](const auto& problem) { return wasWatchedThroughout(problem, watched.value(keys[1]), period.toMs); });
+    past.series[keys[1]] = withoutMisdated(past.series.value(keys[1]), watched.value(keys[1]));
     const auto sourceOf = [&](const SeriesKey& key) { return PointSource{past.series.value(key), watched.value(key)}; };
     std::array sources{sourceOf(keys[0]), sourceOf(keys[1]), sourceOf(keys[2])};
-    const QStringList notesOnReading = doubtNotes(Text::tr("What was read"), sources[2].past);
+    // The end of the line of reading is no doubt about the past, so it is added afterwards.
+    const Certainty certainty = certaintyOf(sources);
+    const QStringList notes = doubtNotes(Text::tr("The lag"), sources[0].openDoubts()) +
+                              doubtNotes(Text::tr("What was written"), sources[1].openDoubts()) +
+                              doubtNotes(Text::tr("What was read"), sources[2].openDoubts());
     addLastCommits(sources[2].past, past);
     operations::Answer answer{
         {pointsSection(past, sources),
          eventsSection(past, reconstructor->readWatchedProblems(context.cluster().key),
                        inventory::recordedChanges(context).value_or(QList<timeline::ClusterChange>()))}};
-    answer.sections.first().certainty = certaintyOf(past, keys);
+    answer.sections.first().certainty = certainty;
     if (past.replayed.isEmpty() && !arguments.has(u"until"_s))
         if (const auto present = presentSection(context, past))
             answer.sections.prepend(*present);
-    answer.notes << doubtNotes(Text::tr("The lag"), sources[0].past)
-                 << doubtNotes(Text::tr("What was written"), sources[1].past) << notesOnReading << notesOn(budget);
+    answer.notes << notes << notesOn(budget);
     return answer;
 }
 

@@ -33,7 +33,7 @@ QList<report::Chart> chartsOfGroup(const GroupPast& past) {
                             .fromMs = past.period.fromMs,
                             .toMs = past.period.toMs,
                             .lines = {{Text::tr("lag"), pointsOfGroup(past, Lag), kReportLagColour, true}},
-                            .doubts = doubtNotes(Text::tr("The lag"), seriesOfGroup(past, Lag))};
+                            .doubts = doubtNotes(Text::tr("The lag"), seriesOfGroup(past, Lag).doubts)};
     const report::Chart rates{
         .title = Text::tr("Written and read (per second)"),
         .unit = series::Unit::MessagesPerSecond,
@@ -41,8 +41,8 @@ QList<report::Chart> chartsOfGroup(const GroupPast& past) {
         .toMs = past.period.toMs,
         .lines = {{Text::tr("written"), pointsOfGroup(past, MessagesPerSecond), kReportWrittenColour},
                   {Text::tr("read"), pointsOfGroup(past, ReadPerSecond), kReportReadColour}},
-        .doubts = doubtNotes(Text::tr("What was written"), seriesOfGroup(past, MessagesPerSecond)) +
-                  doubtNotes(Text::tr("What was read"), seriesOfGroup(past, ReadPerSecond))};
+        .doubts = doubtNotes(Text::tr("What was written"), seriesOfGroup(past, MessagesPerSecond).doubts) +
+                  doubtNotes(Text::tr("What was read"), seriesOfGroup(past, ReadPerSecond).doubts)};
     return {lag, rates};
 }
 

@@ -11,12 +11,12 @@ using series::Piece;
 using series::Pieces;
 using series::Source;
 
-namespace {
-
 bool isFarMore(double messages, double others) {
     constexpr double kTimesMore = 1.5, kChanceMessages = 10;
     return messages > kTimesMore * others + kChanceMessages;
 }
+
+namespace {
 
 /// Compares what the offsets moved during a break with the steps that reach into it.
 std::optional<Piece> misdatedBreak(Piece pause, const Pieces& stamped, const Pieces& watched) {

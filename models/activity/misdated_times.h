@@ -9,6 +9,9 @@ namespace models::activity {
 /// Why a misdated time is not exact, as a clause that can follow "because".
 QString whyMisdated();
 
+/// Whether a count exceeds another by more than the clocks and polls can explain.
+bool isFarMore(double messages, double others);
+
 /// `stamped` is what the timestamps count, and `watched` is the session's series of the same partitions. `log` is their
 /// topic, or null if they have several. The result has an Approximate piece for a time in which next to nothing
 /// arrived, and an Unwatched one where it is not known when messages did.

@@ -76,9 +76,9 @@ QString nameOf(Knowledge knowledge) {
     return u"unknown"_s;
 }
 
-QStringList doubtNotes(const QString& name, const series::Reconstruction& series) {
+QStringList doubtNotes(const QString& name, const QList<series::Doubt>& doubts) {
     QList<series::Doubt> spans;
-    for (const series::Doubt& doubt : series.doubts) {
+    for (const series::Doubt& doubt : doubts) {
         const auto same = std::ranges::find_if(
             spans, [&](const auto& each) { return each.reason == doubt.reason && each.isUnknown == doubt.isUnknown; });
         if (same == spans.end())

@@ -16,7 +16,7 @@ past::Budget budgetOf(const operations::Arguments& arguments, past::Budget budge
 /// Sentences about what the budget or tiered storage has left unread, and how to get it.
 QStringList notesOn(const past::Budget& budget);
 /// One sentence for each reason why a part of the series is unknown or approximate.
-QStringList doubtNotes(const QString& name, const series::Reconstruction& series);
+QStringList doubtNotes(const QString& name, const QList<series::Doubt>& doubts);
 /// "watched", "reconstructed" or "unknown"
 QString nameOf(Knowledge knowledge);
 

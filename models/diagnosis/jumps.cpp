@@ -160,7 +160,7 @@ void addRecordedLoss(Diagnosis& diagnosis, const problems::Problem& loss) {
     putLossFirst(
         diagnosis.findings,
         {.cause = Cause::Expired,
-         .sentence = Text::tr("Samsa saw %Ln message(s) expire before the group read them.", nullptr, plural(lost)),
+         .sentence = Text::tr("About %Ln message(s) were deleted before the group read them.", nullptr, plural(lost)),
          .evidence = Text::tr("The start of the log passed the group's offset in %1, most recently at %2.")
                          .arg(client::partitionsText(loss.partitions), momentText(loss.seenMs, diagnosis.takenMs)),
          .figures = {{u"lost"_s, lost}},

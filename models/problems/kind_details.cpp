@@ -132,7 +132,7 @@ QString ofStopped(const Problem& problem) {
 }
 
 QString ofExpired(const Problem& problem) {
-    return ProblemText::tr("Samsa saw %Ln message(s) expire before group %1 read them.", nullptr, amountPlural(problem))
+    return ProblemText::tr("About %Ln message(s) expired before group %1 read them.", nullptr, amountPlural(problem))
         .arg(problem.subject);
 }
 

@@ -1,6 +1,7 @@
 // What a topic's steps and headline say, and the period that a command's options choose.
 #include "models/activity/misdated_times.h"
 #include "models/activity/period_options.h"
+#include "models/activity/point_source.h"
 #include "models/activity/reconstructor.h"
 #include "models/base/time_zone.h"
 #include "tests/models/past/topic_reading.h"
@@ -147,6 +148,24 @@ private slots:
             activity::withoutMisdated(past::writtenIn(reading.logs, partitionsOf(log), reading.period), watched, &log);
         QCOMPARE(series::overlapping(drawn.pieces, 0, watched.first().startMs).size(), 0U);
         QVERIFY(drawn.doubts.first().isUnknown);
+    }
+
+    void aGroupsPointsCountTheMessagesThatWereSeenToArrive() {
+        const activity::PointSource source{.past = {{{0, 180'000, 0, series::Source::Reconstructed}}},
+                                           .watched = {{60'000, 150'000, 90}}};
+        QCOMPARE(source.amountIn(0, 60'000).value, 0);
+        const activity::PointValue whole = source.amountIn(60'000, 120'000), part = source.amountIn(120'000, 180'000);
+        QCOMPARE(whole.value, 60);
+        QCOMPARE(whole.reason, QString());
+        QCOMPARE(part.value, 30);
+        QCOMPARE(part.reason, activity::whyMisdated());
+    }
+
+    void aGroupsPointsHaveNoDoubtAboutAWatchedTime() {
+        const activity::PointSource source{.past = {.doubts = {{0, 120'000, true, u"it has expired"_s}}},
+                                           .watched = {{60'000, 120'000, 90}}};
+        QCOMPARE(source.openDoubts().size(), 1);
+        QCOMPARE(source.openDoubts().first().toMs, 60'000);
     }
 
     void messagesThatABrokerTookLateCountOnce() {

@@ -1,0 +1,56 @@
+#include "models/activity/point_source.h"
+
+#include "models/activity/misdated_times.h"
+#include "models/activity/text.h"
+#include "models/series/reconstruction.h"
+
+#include <algorithm>
+#include <cmath>
+
+namespace models::activity {
+
+namespace {
+
+series::Pieces withoutBreaks(std::span<const series::Piece> pieces) {
+    series::Pieces watched;
+    std::ranges::copy_if(pieces, std::back_inserter(watched),
+                         [](const series::Piece& piece) { return piece.source != series::Source::Unwatched; });
+    return watched;
+}
+
+} // namespace
+
+PointValue PointSource::amountIn(qint64 fromMs, qint64 toMs) const {
+    if (const series::Total seen = series::totalOf(watched, fromMs, toMs); seen.isExact)
+        return {std::llround(seen.amount), Knowledge::Watched};
+
+    const series::Total total = series::totalOf(past.pieces, fromMs, toMs);
+    const double seenAtLeast =
+        series::totalOf(withoutBreaks(series::overlapping(watched, fromMs, toMs)), fromMs, toMs).amount;
+    if (total.isExact && isFarMore(seenAtLeast, total.amount))
+        return {std::llround(seenAtLeast), Knowledge::Watched, whyMisdated()};
+
+    const auto doubt = std::ranges::upper_bound(past.doubts, fromMs, {}, &series::Doubt::toMs);
+    QString reason = doubt != past.doubts.end() && doubt->fromMs < toMs ? doubt->reason : QString();
+    if (reason.isEmpty() && !total.isExact)
+        reason = Text::tr("only a part of the step is known");
+    const bool isKnown = total.isExact || total.amount >= 1;
+    return isKnown ? PointValue{std::llround(total.amount), Knowledge::Reconstructed, reason}
+                   : PointValue{.reason = reason};
+}
+
+PointValue PointSource::levelAt(qint64 timeMs, qint64 reconstructed) const {
+    const auto doubt = std::ranges::upper_bound(past.doubts, timeMs, {}, &series::Doubt::toMs);
+    const bool hasDoubt = doubt != past.doubts.end() && doubt->fromMs <= timeMs;
+    const QString reason = hasDoubt && (reconstructed < 0 || !doubt->isUnknown) ? doubt->reason : QString();
+    const auto seen = series::overlapping(watched, timeMs, timeMs + 1);
+    if (!reason.isEmpty() && !seen.empty() && seen.front().source == series::Source::Watched)
+        return {std::llround(seen.front().value()), Knowledge::Watched};
+    return {reconstructed, reconstructed < 0 ? Knowledge::Unknown : Knowledge::Reconstructed, reason};
+}
+
+QList<series::Doubt> PointSource::openDoubts() const {
+    return series::partsOutside(past.doubts, withoutBreaks(watched));
+}
+
+} // namespace models::activity
