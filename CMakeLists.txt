@@ -1,5 +1,10 @@
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(samsa VERSION 0.1.0 LANGUAGES C CXX DESCRIPTION "A native desktop workbench for Apache Kafka")
+
+# The cross compilers for Windows and arm64 are Debian's GCC 12, so the code keeps to the part of C++23 that it has.
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 16 AND NOT CMAKE_CROSSCOMPILING)
+  message(FATAL_ERROR "Samsa needs GCC 16 or later, but ${CMAKE_CXX_COMPILER} is GCC ${CMAKE_CXX_COMPILER_VERSION}.")
+endif()
 
 # ---------------------------------------------------------------------------------------------------------------------
 # Options
@@ -13,6 +18,7 @@ set(SAMSA_SANITIZE "" CACHE STRING "Sanitizers for every target, e.g. address,un
 set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}/bin")
 set(SAMSA_GENERATED_DIR "${CMAKE_BINARY_DIR}/generated")
@@ -41,6 +47,10 @@ target_compile_options(project_options INTERFACE -fno-omit-frame-pointer "-ffile
 target_compile_definitions(project_options INTERFACE SAMSA_VERSION="${PROJECT_VERSION}")
 # GCC collects its garbage from 128 MB on, which a precompiled header alone exceeds.
 target_compile_options(project_options INTERFACE "$<$<CXX_COMPILER_ID:GNU>:--param=ggc-min-heapsize=800000>")
+# Only -O2 turns these on by itself. Without them, GCC refuses the precompiled headers to code that is optimized less.
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64" AND NOT CMAKE_CROSSCOMPILING)
+  target_compile_options(project_options INTERFACE -munroll-only-small-loops -mvzeroupper)
+endif()
 if(WIN32) # Windows 10, and programs that need no library of the compiler's. Threads get as much stack as on Linux.
   target_compile_definitions(project_options INTERFACE _WIN32_WINNT=0x0A00)
   target_compile_options(project_options INTERFACE -Wa,-mbig-obj)
@@ -71,6 +81,7 @@ if(SAMSA_WARNINGS_AS_ERRORS)
   target_compile_options(project_warnings INTERFACE -Werror)
 endif()
 
+find_package(Python3 3.15 REQUIRED COMPONENTS Interpreter)
 find_package(Threads REQUIRED)
 find_package(PkgConfig REQUIRED)
 # The presets say it too, but a build that configures again by itself has no preset's environment.

@@ -79,7 +79,7 @@ def options_of(command: Command) -> list[str]:
     """Returns the options that say what the code means, and leaves out GCC's own."""
     options = ["-w", "-fPIC"]
     for before, word in itertools.pairwise(shlex.split(command["command"])):
-        if word.startswith(("-D", "-I", "-isystem", "-std", "-m")) or before == "-isystem":
+        if word.startswith(("-D", "-I", "-isystem", "-std")) or before == "-isystem":
             options.append(word)
     return options
 

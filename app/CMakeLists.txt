@@ -66,13 +66,19 @@ target_link_libraries(samsa-self-test PRIVATE project_warnings app_cli app_rdkaf
 target_precompile_headers(samsa-self-test REUSE_FROM broker_pch)
 add_dependencies(samsa samsa-self-test)
 
-# What the engine's packages hold. Red Hat 9 must run it, and has the C++ library of GCC 11.
+# What the engine's packages hold.
 set(SAMSA_ENGINE_PROGRAMS samsa samsa-cli samsa-supervisor samsa-broker samsa-self-test)
 if(SAMSA_BUILD_REGISTRY)
   list(APPEND SAMSA_ENGINE_PROGRAMS samsa-registry)
 endif()
 add_custom_target(engine DEPENDS ${SAMSA_ENGINE_PROGRAMS})
-if(CMAKE_SYSTEM_NAME STREQUAL "Linux" AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND SAMSA_BUILD_REGISTRY AND NOT SAMSA_SANITIZE)
+# Packages bring the compiler's C++ library. Those for arm64 use the system's, which on Red Hat 9 is that of GCC 11.
+if(CMAKE_SYSTEM_NAME STREQUAL "Linux")
+  execute_process(COMMAND "${CMAKE_CXX_COMPILER}" -print-file-name=libstdc++.so.6
+    OUTPUT_VARIABLE cpp_library OUTPUT_STRIP_TRAILING_WHITESPACE)
+  set(SAMSA_LIBSTDCXX "${cpp_library}" CACHE INTERNAL "")
+endif()
+if(CMAKE_SYSTEM_NAME STREQUAL "Linux" AND CMAKE_CROSSCOMPILING AND SAMSA_BUILD_REGISTRY)
   target_sources(samsa-broker PRIVATE ../embedded-broker/platform/linux/older_libstdcxx.cpp)
   target_sources(samsa-registry PRIVATE ../embedded-broker/platform/linux/older_libstdcxx.cpp)
 endif()

@@ -3,11 +3,11 @@
 set(languages en de zh_CN)
 set(catalog "${CMAKE_CURRENT_SOURCE_DIR}/catalog.py")
 add_custom_target(update_translations
-  COMMAND "${SAMSA_PYTHON}" "${catalog}" --lupdate "$<TARGET_FILE:Qt6::lupdate>" update VERBATIM)
+  COMMAND "${Python3_EXECUTABLE}" "${catalog}" --lupdate "$<TARGET_FILE:Qt6::lupdate>" update VERBATIM)
 if(SAMSA_BUILD_TESTS)
   enable_testing()
-  add_test(NAME translations_check COMMAND "${SAMSA_PYTHON}" "${catalog}" --lupdate "$<TARGET_FILE:Qt6::lupdate>" check)
-  add_test(NAME translations_catalog_test COMMAND "${SAMSA_PYTHON}" -B "${PROJECT_SOURCE_DIR}/tests/translations/catalog_test.py")
+  add_test(NAME translations_check COMMAND "${Python3_EXECUTABLE}" "${catalog}" --lupdate "$<TARGET_FILE:Qt6::lupdate>" check)
+  add_test(NAME translations_catalog_test COMMAND "${Python3_EXECUTABLE}" -B "${PROJECT_SOURCE_DIR}/tests/translations/catalog_test.py")
   set_tests_properties(translations_check translations_catalog_test PROPERTIES LABELS unit)
 endif()
 set(files "")
@@ -15,7 +15,7 @@ set(qrc "<RCC><qresource prefix=\"/samsa/translations\">")
 foreach(language ${languages})
   set(qm "${CMAKE_CURRENT_BINARY_DIR}/samsa_${language}.qm")
   add_custom_command(OUTPUT "${qm}"
-    COMMAND "${SAMSA_PYTHON}" "${catalog}" pack "${CMAKE_CURRENT_SOURCE_DIR}/samsa_${language}.ts" packed_${language}.ts
+    COMMAND "${Python3_EXECUTABLE}" "${catalog}" pack "${CMAKE_CURRENT_SOURCE_DIR}/samsa_${language}.ts" packed_${language}.ts
     COMMAND Qt6::lrelease -silent packed_${language}.ts -qm "${qm}"
     DEPENDS "${CMAKE_CURRENT_SOURCE_DIR}/samsa_${language}.ts" "${catalog}" VERBATIM)
   list(APPEND files "${qm}")

@@ -22,7 +22,7 @@ foreach(size 16 22 24 32 48 64 128 256 512)
 endforeach()
 set(pages "${CMAKE_CURRENT_BINARY_DIR}/pages")
 add_custom_command(OUTPUT "${pages}/man/samsa.1"
-  COMMAND "${SAMSA_PYTHON}" "${CMAKE_CURRENT_SOURCE_DIR}/help_pages.py" "$<TARGET_FILE:samsa>" "${pages}"
+  COMMAND "${Python3_EXECUTABLE}" "${CMAKE_CURRENT_SOURCE_DIR}/help_pages.py" "$<TARGET_FILE:samsa>" "${pages}"
   DEPENDS help_pages.py ${SAMSA_PROGRAMS} COMMENT "Writing man pages and completion from the commands' help" VERBATIM)
 string(TIMESTAMP SAMSA_RELEASE_DATE "%Y-%m-%d" UTC)
 configure_file(samsa.metainfo.xml.in samsa.metainfo.xml @ONLY)

@@ -107,6 +107,14 @@ def cmake_settings(build: Path) -> dict[str, str]:
     return dict(re.findall(r"^(\w+):\w+=(.*)$", (build / "CMakeCache.txt").read_text(), re.MULTILINE))
 
 
+def add_cpp_library(build: Path, folder: Path) -> Path:
+    """Copies the compiler's libstdc++, which is newer than most systems', and returns its license."""
+    settings = cmake_settings(build)
+    copy(Path(settings["SAMSA_LIBSTDCXX"]), folder / "libstdc++.so.6")
+    output(settings["CMAKE_STRIP"], folder / "libstdc++.so.6")
+    return Path("/usr/share/doc/libstdc++6/copyright")
+
+
 def bundle_programs(build: Path, programs: Sequence[str], folder: Path) -> tuple[Bundle, dict[str, Path]]:
     """Copies and strips programs of a build for Linux. Also returns the licenses of what is not from a package."""
     settings = cmake_settings(build)
@@ -120,5 +128,7 @@ def bundle_programs(build: Path, programs: Sequence[str], folder: Path) -> tuple
     if Path(settings["RDKAFKA_LIBDIR"]).resolve() == (prefix / "lib").resolve():
         copy(prefix / "lib/librdkafka.so.1", folder / "librdkafka.so.1")
         others["librdkafka"] = prefix / "share/licenses/librdkafka/LICENSES.txt"
+    if not is_cross:
+        others["libstdc++"] = add_cpp_library(build, folder)
     root, processor = (build / "root", "aarch64") if is_cross else (Path("/"), platform.machine())
     return Bundle(folder, root, processor), others

@@ -28,6 +28,17 @@ refuse_old_release() {
       "Nothing was installed.$advice"
 }
 
+# No release of Debian or Ubuntu packages all of these yet, so they are the user's to install.
+refuse_old_tools() {
+  local tool name minimum found
+  for tool in 'c++ GCC 16' 'cmake CMake 4.4' 'python3 Python 3.15'; do
+    read -r tool name minimum <<<"$tool"
+    found=$("$tool" --version 2>/dev/null | awk 'NR == 1' | grep -oE '[0-9]+(\.[0-9]+)+' | tail -n 1) || true
+    at_least "${found:-0}" "$minimum" ||
+      die "Samsa needs $name $minimum or later, but \`$tool\` is ${found:-missing}. Nothing was installed. See docs/install.md."
+  done
+}
+
 # Ubuntu has some libraries under a name with t64 at its end; apt takes either.
 installed() { [[ "$(dpkg-query -W -f='${Status}\n' "$1" "$1t64" 2>/dev/null)" == *'ok installed'* ]]; }
 as_root() {

@@ -29,7 +29,7 @@ class Command:
     positionals: list[tuple[str, str]] = field(default_factory=list)  # (name, text)
     takes_file: bool = False
     options: list[Option] = field(default_factory=list)
-    subcommands: list["Command"] = field(default_factory=list)
+    subcommands: list[Command] = field(default_factory=list)
 
     @property
     def name(self) -> str:

@@ -18,7 +18,7 @@ from bundling import Bundle, output
 
 # The host provides these. They belong to its C library or its desktop, or libraries of the host that Samsa loads need
 # them in the host's own version.
-HOST_LIBRARIES = re.compile(r"(ld-linux.*|lib(c|m|dl|rt|pthread|resolv|stdc\+\+|gcc_s|z|expat|glib-2\.0|gobject-2\.0"
+HOST_LIBRARIES = re.compile(r"(ld-linux.*|lib(c|m|dl|rt|pthread|resolv|gcc_s|z|expat|glib-2\.0|gobject-2\.0"
                             r"|gio-2\.0|dbus-1|fontconfig|freetype|harfbuzz|png16|X11|X11-xcb|xcb))\.so.*")
 QT_PLUGINS = ["platforms/libqxcb.so", "platforms/libqoffscreen.so", "platforms/libqwayland-generic.so",
               "wayland-shell-integration/libxdg-shell.so", "wayland-decoration-client/libbradient.so",
@@ -38,7 +38,7 @@ F1 opens the manual in the window, and `samsa help manual` lists its pages. Its 
 
 This folder can be moved. Stop local clusters first, with: samsa cluster down --all
 
-The machine needs glibc {glibc} or later, a libstdc++ with GLIBCXX_{glibcxx}, and these libraries:
+The machine needs glibc {glibc} or later, and these libraries:
 
 {libraries}
 
@@ -59,9 +59,9 @@ def make_relocatable(root: Path) -> None:
     left_to_host = bundle.add_libraries(HOST_LIBRARIES)
     (folder / "qt.conf").write_text("[Paths]\nPrefix = .\nPlugins = plugins\nTranslations = translations\n")
     bundle.add_licenses(root / "share/doc/samsa", COMPILED_IN, {})
-    glibc, glibcxx = (".".join(map(str, bundle.newest_version(prefix))) for prefix in ("GLIBC", "GLIBCXX"))
+    glibc = ".".join(map(str, bundle.newest_version("GLIBC")))
     (root / "README.txt").write_text(README.format(
-        glibc=glibc, glibcxx=glibcxx, libraries="\n".join(f"    {name}" for name in sorted(left_to_host))))
+        glibc=glibc, libraries="\n".join(f"    {name}" for name in sorted(left_to_host))))
 
 
 def main() -> int:

@@ -61,8 +61,10 @@ def collect_linux(build: Path, folder: Path) -> tuple[str, str, str]:
     bundle, others = bundle_programs(build, PROGRAMS, folder / "bin")
     bundle.add_libraries(HOST_LIBRARIES)
     bundle.add_licenses(folder / "licenses", ["libcli11-dev", "nlohmann-json3-dev"], others)
+    glibc = bundle.newest_version("GLIBC")
     # A wheel's tag names only glibc. The distributions with glibc 2.34 have GLIBCXX 3.4.29.
-    glibc = max(bundle.newest_version("GLIBC"), (2, 35) if bundle.newest_version("GLIBCXX") > (3, 4, 29) else ())
+    if "libstdc++" not in others and bundle.newest_version("GLIBCXX") > (3, 4, 29):
+        glibc = max(glibc, (2, 35))
     return "linux", bundle.processor, f"manylinux_{glibc[0]}_{glibc[1]}_{bundle.processor}"
 
 
@@ -97,7 +99,7 @@ def wheel(engine: Engine) -> tuple[str, bytes]:
     module = (SOURCE / "app/install/samsa_engine/__init__.py").read_bytes()
     description = {
         "METADATA": f"Metadata-Version: 2.1\nName: samsa-engine\nVersion: {engine.version}\nSummary: {SUMMARY}\n"
-                    f"License: {LICENSE}\nRequires-Python: >=3.9\n",
+                    f"License: {LICENSE}\nRequires-Python: >=3.15\n",
         "WHEEL": f"Wheel-Version: 1.0\nGenerator: samsa\nRoot-Is-Purelib: false\nTag: {tag}\n",
         "entry_points.txt": "[console_scripts]\nsamsa = samsa_engine:main\n"}
     files = under("samsa_engine", {"__init__.py": module, "py.typed": b"", **engine.files})

@@ -4,7 +4,6 @@ pkg_check_modules(ZSTD REQUIRED IMPORTED_TARGET libzstd)
 pkg_check_modules(LZ4 REQUIRED IMPORTED_TARGET liblz4)
 find_package(Snappy REQUIRED)
 
-find_package(Python3 REQUIRED COMPONENTS Interpreter)
 
 # Messages are generated at build time; the generator says what it writes, so nothing is listed twice.
 set(output "${SAMSA_GENERATED_DIR}/embedded-broker/protocol")

@@ -1,6 +1,6 @@
 samsa_test(app_demo_test LABEL unit SOURCES settings_file_test.cpp shop_test.cpp LIBS app_demo)
 if(LINUX)
-  add_test(NAME app_setup_test COMMAND "${SAMSA_PYTHON}" -B "${CMAKE_CURRENT_SOURCE_DIR}/setup_test.py")
+  add_test(NAME app_setup_test COMMAND "${Python3_EXECUTABLE}" -B "${CMAKE_CURRENT_SOURCE_DIR}/setup_test.py")
   set_tests_properties(app_setup_test PROPERTIES LABELS unit)
 endif()
 if(TARGET app_container)
@@ -130,18 +130,18 @@ if(TARGET samsa-commands AND TARGET samsa-broker)
     habits_test.cpp manual_command_test.cpp
     LIBS app_commands test_cluster_home PkgConfig::RDKAFKA)
   target_compile_definitions(app_commands_test PRIVATE "SAMSA_TEST_PROGRAM=\"$<TARGET_FILE:samsa>\""
-    "SAMSA_TEST_PYTHON=\"${SAMSA_PYTHON}\"" "SAMSA_SOURCE_DIR=\"${PROJECT_SOURCE_DIR}\"")
+    "SAMSA_TEST_PYTHON=\"${Python3_EXECUTABLE}\"" "SAMSA_SOURCE_DIR=\"${PROJECT_SOURCE_DIR}\"")
   add_dependencies(app_commands_test samsa samsa-broker)
-  add_test(NAME app_grammar_test COMMAND "${SAMSA_PYTHON}" -B "${CMAKE_CURRENT_SOURCE_DIR}/grammar_test.py" "$<TARGET_FILE:samsa>")
+  add_test(NAME app_grammar_test COMMAND "${Python3_EXECUTABLE}" -B "${CMAKE_CURRENT_SOURCE_DIR}/grammar_test.py" "$<TARGET_FILE:samsa>")
   set_tests_properties(app_grammar_test PROPERTIES LABELS "cluster;slow" TIMEOUT 240)
   add_test(NAME app_runs_model_test
-    COMMAND "${SAMSA_PYTHON}" -B "${CMAKE_CURRENT_SOURCE_DIR}/runs/model_test.py" "$<TARGET_FILE:samsa>")
+    COMMAND "${Python3_EXECUTABLE}" -B "${CMAKE_CURRENT_SOURCE_DIR}/runs/model_test.py" "$<TARGET_FILE:samsa>")
   add_test(NAME app_runs_commands_test
-    COMMAND "${SAMSA_PYTHON}" -B "${CMAKE_CURRENT_SOURCE_DIR}/runs/commands_test.py" "$<TARGET_FILE:samsa>")
+    COMMAND "${Python3_EXECUTABLE}" -B "${CMAKE_CURRENT_SOURCE_DIR}/runs/commands_test.py" "$<TARGET_FILE:samsa>")
   set_tests_properties(app_runs_model_test app_runs_commands_test PROPERTIES LABELS "cluster;slow" TIMEOUT 300)
   if(UNIX) # It freezes brokers with a signal.
     add_test(NAME app_stops_test
-      COMMAND "${SAMSA_PYTHON}" -B "${PROJECT_SOURCE_DIR}/tests/compatibility/workbench/stops/check.py")
+      COMMAND "${Python3_EXECUTABLE}" -B "${PROJECT_SOURCE_DIR}/tests/compatibility/workbench/stops/check.py")
     set_tests_properties(app_stops_test PROPERTIES LABELS "cluster;slow" TIMEOUT 600
       ENVIRONMENT "SAMSA=$<TARGET_FILE:samsa>")
   endif()

@@ -21,6 +21,7 @@ class System:
     has_jsoncons: bool = False
     mirrors: str = "Ubuntu http://mirror.example/ubuntu/"  # The origin and the address of each package source.
     installed_rdkafka: str = ""
+    gcc: str = "c++ (conda-forge gcc 16.2.0-7) 16.2.0"
     trouble: str = ""  # "source": a package source is dead. "conflict": an installed package excludes one of ours.
 
 
@@ -56,7 +57,8 @@ STAND_INS = {
     "id": "echo 1000",
     "sudo": 'exec "$@"',
     "getconf": 'echo "glibc $GLIBC"',
-    "cmake": '[ "$1" != -S ] || grep -q upstream "$2/CMakeLists.txt"',
+    "c++": 'echo "$GCC"',
+    "cmake": 'case $1 in --version) echo cmake version 4.4.0;; -S) grep -q upstream "$2/CMakeLists.txt";; esac',
     "pkg-config": '[ -z "$PKG_CONFIG_PATH" ] && [ -n "$INSTALLED_RDKAFKA" ] && echo "$INSTALLED_RDKAFKA"',
     "dpkg-query": '[ "$3" = librdkafka-dev ] && [ -n "$INSTALLED_RDKAFKA" ] && echo install ok installed',
     "dpkg-deb": """cd "$3" && mkdir -p usr/include/jsoncons usr/include/jsoncons_ext usr/share/doc/libjsoncons-dev &&
@@ -91,7 +93,7 @@ class Setup:
                 "PATH": f"{folder}/bin:{os.environ['PATH']}", "OS_RELEASE": f"{folder}/os-release",
                 "CALLS": f"{folder}/calls", "TARBALL": f"{folder}/librdkafka_2.13.0.orig.tar.gz", "GLIBC": system.glibc,
                 "RDKAFKA": system.rdkafka, "INSTALLED_RDKAFKA": system.installed_rdkafka, "MIRRORS": system.mirrors,
-                "HAS_JSONCONS": str(system.has_jsoncons), "TROUBLE": system.trouble}
+                "HAS_JSONCONS": str(system.has_jsoncons), "TROUBLE": system.trouble, "GCC": system.gcc}
             done = subprocess.run(["bash", folder / "app/setup"], env=environment, text=True, check=False,
                                   stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
             self.code, self.output = done.returncode, done.stdout
@@ -139,6 +141,13 @@ class SetupTest(unittest.TestCase):
                 self.assertEqual((setup.code, setup.is_stamped, setup.calls), (1, False, ["getconf GNU_LIBC_VERSION"]))
                 self.assertIn(f"{name} is too old to build Samsa, which needs {oldest} or later", setup.output)
                 self.assertEqual("archive" in setup.output, system is not DEBIAN_11)
+
+    def test_an_old_compiler_is_refused_before_sudo(self):
+        for gcc, found in [("c++ (Debian 12.2.0-14+deb12u1) 12.2.0", "12.2.0"), ("", "missing")]:
+            with self.subTest(found):
+                setup = Setup(replace(DEBIAN_12, gcc=gcc))
+                self.assertEqual((setup.code, setup.is_stamped, setup.installed), (1, False, set()))
+                self.assertIn(f"Samsa needs GCC 16 or later, but `c++` is {found}.", setup.output)
 
     def test_an_old_librdkafka_is_replaced_by_the_next_releases_upstream_source(self):
         of_debian, of_ubuntu = sources("debian", "trixie main"), sources("ubuntu", "resolute main universe")

@@ -6,7 +6,7 @@ import threading
 
 
 class Connection(socketserver.StreamRequestHandler):
-    server: "CountingProxy"
+    server: CountingProxy
 
     def handle(self) -> None:
         self.rfile.read(self.rfile.read(2)[1])

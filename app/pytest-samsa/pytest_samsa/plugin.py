@@ -77,7 +77,7 @@ def _finish(test: _Test, cluster: Cluster, failed: bool) -> Json:
 
 
 @pytest.hookimpl(wrapper=True)
-def pytest_runtest_call(item: pytest.Item) -> Generator[None, None, None]:
+def pytest_runtest_call(item: pytest.Item) -> Generator[None]:
     """Runs the check-up as part of the test, so that it counts as a failure and not as an error in teardown."""
     __tracebackhide__ = True
     if _TEST not in item.stash and item.get_closest_marker("samsa"):  # It may use a cluster of the session.

@@ -29,4 +29,4 @@ mount_clean_debian() {
 }
 
 inside() { env -i PATH=/usr/sbin:/usr/bin:/sbin:/bin LC_ALL=C.UTF-8 DEBIAN_FRONTEND=noninteractive chroot "$root" "$@"; }
-person() { env -i PATH=/usr/bin:/bin LC_ALL=C.UTF-8 HOME=/home/user /usr/sbin/chroot --userspec=1000:1000 "$root" sh -c "$1"; }
+person() { env -i PATH=/usr/local/bin:/usr/bin:/bin LC_ALL=C.UTF-8 HOME=/home/user /usr/sbin/chroot --userspec=1000:1000 "$root" sh -c "$1"; }

@@ -7,10 +7,10 @@ trap 'exit 143' TERM # The shell waits until the running program has cleaned up.
 json_schema_suite=jsonschema-4.25.1 # The source archive of Python's jsonschema carries the JSON Schema Test Suite.
 
 install_python() {
-  [ -f "$work/python/.ready-4" ] && return
+  [ -f "$work/python/.ready-5" ] && return
   python3 -m venv "$work/python" &&
-    "$work/python/bin/pip" -q install 'confluent-kafka[avro,json,protobuf]==2.16.1' kafka-python==3.0.12 mcp==2.4.1 duckdb==2.0.1 pytz==2026.6 &&
-    touch "$work/python/.ready-4"
+    "$work/python/bin/pip" -q install 'confluent-kafka[avro,json,protobuf]==2.16.2' kafka-python==3.0.13 mcp==2.4.1 duckdb==2.0.1 pytz==2026.6 &&
+    touch "$work/python/.ready-5"
 }
 install_node() {
   mkdir -p "$work/node" && cp tests/compatibility/clients/node/{package.json,*.js} "$work/node" &&

@@ -66,7 +66,8 @@ class Cluster:
         for created in self.admin.create_topics(wanted).values():
             created.result()
         for name in topics:
-            wait(f"{name} has a leader", lambda: self.producer.list_topics(name, 10).topics[name].partitions)
+            wait(f"{name} has a leader",
+                 lambda name=name: self.producer.list_topics(name, 10).topics[name].partitions)
 
     def write(self, topic: str, messages: list[tuple[str, str | None]], age_ms: float = 0) -> None:
         for key, value in messages:
@@ -248,7 +249,7 @@ def fixes_let_compaction_run(cluster: Cluster) -> None:
         samsa(*fix, code=3)
         samsa(*fix, "--allow", "data-loss")
 
-        def is_compacted() -> bool:
+        def is_compacted(cause: str = cause) -> bool:
             cluster.write(cause, [("other", "new")])
             return 0 not in cluster.offsets([cause])[cause]
 

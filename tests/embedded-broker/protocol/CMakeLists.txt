@@ -1,5 +1,4 @@
 # A visitor of every field of every message, for tests only.
-find_package(Python3 REQUIRED COMPONENTS Interpreter)
 set(protocol "${PROJECT_SOURCE_DIR}/embedded-broker/protocol")
 set(visit "${CMAKE_CURRENT_BINARY_DIR}/generated/embedded-broker/protocol")
 execute_process(COMMAND find "${protocol}/schema" -name "*.schema" OUTPUT_VARIABLE schemas OUTPUT_STRIP_TRAILING_WHITESPACE)

@@ -1,14 +1,14 @@
 module samsa/tests/compatibility/clients/go
 
-go 1.24.0
+go 1.27.0
 
 require (
-	github.com/twmb/franz-go v1.20.3
-	github.com/twmb/franz-go/pkg/kmsg v1.12.0
-	github.com/twmb/franz-go/pkg/sr v1.6.0
+	github.com/twmb/franz-go v1.22.6
+	github.com/twmb/franz-go/pkg/kmsg v1.15.3
+	github.com/twmb/franz-go/pkg/sr v1.9.0
 )
 
 require (
-	github.com/klauspost/compress v1.18.0 // indirect
-	github.com/pierrec/lz4/v4 v4.1.22 // indirect
+	github.com/klauspost/compress v1.21.0 // indirect
+	github.com/pierrec/lz4/v4 v4.2.1 // indirect
 )

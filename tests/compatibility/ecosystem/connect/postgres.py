@@ -36,7 +36,7 @@ class Postgres:
         command = [str(self._programs / program), "-D", "data", *words]
         subprocess.run(command, check=check, timeout=180, user=self._user, cwd=self._home, stdout=subprocess.DEVNULL)
 
-    def __enter__(self) -> "Postgres":
+    def __enter__(self) -> Postgres:
         try:
             if self._user:
                 shutil.chown(self._home, self._user)

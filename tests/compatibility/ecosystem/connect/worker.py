@@ -129,7 +129,7 @@ class Worker:
         except OSError:
             return False
 
-    def __enter__(self) -> "Worker":
+    def __enter__(self) -> Worker:
         self.start()
         return self
 

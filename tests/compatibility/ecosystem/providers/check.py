@@ -24,7 +24,7 @@ from support.rig import samsa, wait
 HERE = Path(__file__).resolve().parent
 WORK = HERE.parents[3] / "build/compatibility/providers"
 SAMSA = Path(os.environ["SAMSA"]).resolve()
-CLIENTS = ["aiven-client==4.18.0", "botocore==1.45.8", "ovh==1.2.0"]
+CLIENTS = ["aiven-client==4.18.0", "botocore==1.45.15", "ovh==1.2.0"]
 HEROKU_PLUGIN = "heroku-kafka@3.0.4"
 USER_PASSWORD = "fake-user-password"
 

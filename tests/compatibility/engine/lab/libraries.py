@@ -62,7 +62,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
 import samsa.junit.Samsa;
 """
-BOOT_3 = {"4.2.0": "3.5.16",
+BOOT_3 = {"4.2.1": "3.5.16",
           "spring-boot-starter-kafka</artifactId>": "spring-boot-starter</artifactId></dependency><dependency>"
           "<groupId>org.springframework.kafka</groupId><artifactId>spring-kafka</artifactId>"}
 

@@ -66,7 +66,7 @@ def is_same(cell, expected):
 
 def first_difference(rows, expected):
     for number, (row, wanted) in enumerate(zip(rows, expected, strict=False), 1):
-        if len(row) != len(wanted) or not all(map(is_same, row, wanted)):
+        if len(row) != len(wanted) or not all(map(is_same, row, wanted, strict=True)):
             return f"row {number} is {[str(each) for each in row]}, but DuckDB has {[str(each) for each in wanted]}"
     return None if len(rows) == len(expected) else f"it has {len(rows)} rows, but DuckDB has {len(expected)}"
 

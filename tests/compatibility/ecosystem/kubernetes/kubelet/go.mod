@@ -1,5 +1,5 @@
 module samsa/kubelet
 
-go 1.24.0
+go 1.27.0
 
-require github.com/moby/spdystream v0.5.0
+require github.com/moby/spdystream v0.5.1
