@@ -147,9 +147,9 @@ TopicActivity activityOf(const past::TopicLog& log, const past::Period& period, 
         .topic = log.topic, .period = period, .readMs = log.facts.readMs, .retentionMs = log.facts.retentionMs};
     past::TopicLogs logs{{log.topic, log}};
     past::noteEarlierTopic(logs[log.topic], watched);
-    // Without partitions, the first one says why there are none.
-    const auto partitions =
-        log.partitions.isEmpty() ? QList<client::TopicPartition>{{log.topic, 0}} : partitionsOf(log);
+    auto partitions = partitionsOf(log);
+    if (partitions.isEmpty()) // The first one says why there are none.
+        partitions.append({log.topic, 0});
     auto counts = past::countsIn(logs, partitions, period);
     const auto misdated = misdatedTimes(past::writtenIn(logs, partitions, period).pieces, watched, &log);
     const series::Pieces seen = withQuietBreaks(watched, misdated);

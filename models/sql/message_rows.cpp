@@ -248,9 +248,9 @@ bool MessageRows::setPayload(const serdes::Part& part, Rows& rows) {
         return false;
     auto names = m_json.names(part.bytes);
     std::ranges::sort(names);
-    const auto payload = names == std::vector<std::string>{"payload", "schema"}
-                             ? m_json.at(part.bytes, {PathStep{.name = "payload"}}, true)
-                             : std::nullopt;
+    if (names.size() != 2 || names[0] != "payload" || names[1] != "schema")
+        return false;
+    const auto payload = m_json.at(part.bytes, {PathStep{.name = "payload"}}, true);
     return payload && setJson(m_text.assign(payload->value.bytes), part.isKey, false, rows);
 }
 

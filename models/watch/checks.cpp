@@ -30,7 +30,9 @@ connect::ConnectorList readConnectorsOf(const std::shared_ptr<connect::ConnectCl
         [clusters]() -> Result<std::shared_ptr<connect::ConnectClusters>> { return clusters; });
     operations::Context context({}, backends);
     const auto list = connect::readConnectors(context);
-    return list ? *list : connect::ConnectorList{{}, {{{}, list.error()}}, {}};
+    if (!list)
+        return {{}, {{{}, list.error()}}, {}};
+    return *list;
 }
 
 QList<store::BackupNote> readBackupsOf(const QString& clusterKey) {

@@ -382,7 +382,8 @@ void ConnectionFields::refresh() {
     });
     show(QStringLiteral("place"), password || oauth || ownKeys || ownKey || proxyLogin || serviceLogin ||
                                       m_provider->usesApi() || !m_furtherSecrets.isEmpty());
-    const auto& chosen = service(m_service->currentData().toString());
+    const QString serviceId = m_service->currentData().toString();
+    const auto& chosen = service(serviceId);
     const auto rename = [this](const char* field, const QString& text) {
         if (auto* label = qobject_cast<QLabel*>(m_form->labelForField(m_widgets[QLatin1String(field)])))
             label->setText(text);

@@ -7,6 +7,7 @@
 #include <QTest>
 #include <poll.h>
 #include <sys/syscall.h>
+#include <unistd.h>
 
 namespace tests {
 

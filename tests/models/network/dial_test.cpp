@@ -10,6 +10,7 @@
 #include <cerrno>
 #include <cstring>
 #include <sys/eventfd.h>
+#include <unistd.h>
 
 using namespace models;
 using namespace models::network;

@@ -17,6 +17,7 @@
 #include <QTest>
 #include <mutex>
 #include <thread>
+#include <unistd.h>
 #include <vector>
 
 using namespace models;

@@ -150,9 +150,10 @@ private slots:
         m_masks = std::make_unique<masking::ClusterMasks>(
             u"here"_s, u"here"_s,
             [on = m_masksEmail] {
-                return masking::Masks{*on ? QList<masking::Rule>{{u"orders"_s, u"value.email"_s, masking::Method::Hide}}
-                                          : QList<masking::Rule>(),
-                                      "secret"};
+                QList<masking::Rule> rules;
+                if (*on)
+                    rules.append({u"orders"_s, u"value.email"_s, masking::Method::Hide});
+                return masking::Masks{rules, "secret"};
             },
             m_audit.get());
         m_context = std::make_unique<tests::FakePageContext>();
