@@ -270,7 +270,7 @@ private slots:
         QVERIFY2(terminal.answer("@example.com", ""), terminal.screen());
         const auto setMethod = [](const QString& method) {
             const QString script =
-                u"import sqlite3, sys; sqlite3.connect(sys.argv[1], 60).executescript(sys.argv[2])"_s;
+                u"import sqlite3, sys; sqlite3.connect(sys.argv[1], timeout=60).executescript(sys.argv[2])"_s;
             return tests::run(u"python3"_s, {u"-c"_s, script, qEnvironmentVariable("SAMSA_HOME") + u"/samsa.db"_s,
                                              u"UPDATE mask_rule SET method = '%1' WHERE topic = 'staff'"_s.arg(method)})
                 .code;

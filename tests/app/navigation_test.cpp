@@ -63,8 +63,8 @@ private slots:
             return kinds.join(u' ');
         };
         QCOMPARE(at("dev", "flow-list"), u"overview review flow alerts"_s);
-        QCOMPARE(at("dev", "backups"), u"brokers settings state backups"_s);
-        QCOMPARE(at("dev", "metrics"), u"brokers settings metrics state backups"_s);
+        QCOMPARE(at("dev", "backups"), u"brokers settings state backups compare"_s);
+        QCOMPARE(at("dev", "metrics"), u"brokers settings metrics state backups compare"_s);
         QCOMPARE(at("dev", "ksql"), u"connectors mirrors ksql"_s);
         QCOMPARE(at("local:dev", "traffic"),
                  u"experiments checkup traffic client-connections fault-scripts segments metadata-log"_s);
