@@ -1,5 +1,7 @@
 #pragma once
 // What nearly every file of ui/ includes.
+#include "models/base/key_value_range.h"
+
 #include <QAbstractItemModel>
 #include <QAction>
 #include <QApplication>

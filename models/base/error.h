@@ -3,6 +3,7 @@
 // that says what to do next is worded in ui/, by code.
 
 #include "embedded-broker/base/try.h"
+#include "models/base/key_value_range.h"
 
 #include <QMetaType>
 #include <QString>

@@ -60,9 +60,7 @@ Result<QHash<client::TopicPartition, QList<int>>> MaintenanceClient::eligibleRep
                                QList<int>(ids->begin(), ids->end()));
         if (!page.nextCursor)
             break;
-        request.cursor.emplace();
-        request.cursor->topicName = page.nextCursor->topicName;
-        request.cursor->partitionIndex = page.nextCursor->partitionIndex;
+        request.cursor = {page.nextCursor->topicName, page.nextCursor->partitionIndex, {}};
     }
     return all;
 }

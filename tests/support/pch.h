@@ -1,5 +1,7 @@
 #pragma once
 // What nearly every test includes.
+#include "models/base/key_value_range.h"
+
 #include <QDateTime>
 #include <QDir>
 #include <QElapsedTimer>

@@ -244,7 +244,7 @@ private:
             request.rebalanceTimeoutMs = kSessionMs;
             request.topology = topology();
             request.processId = name();
-            request.userEndpoint.emplace().host = name();
+            request.userEndpoint = {name(), 0, {}};
         }
         std::tie(request.activeTasks, request.standbyTasks, request.warmupTasks) = std::tuple_cat(m_tasks);
         request.taskOffsets.emplace(); // Its stores have always caught up.
