@@ -1,5 +1,5 @@
 # Builds Samsa for each system, and runs `samsa self-test` on a real machine of that system.
-# This workflow has never run. It was only checked with actionlint.
+# This workflow has never run.
 name: systems
 on:
   push:
@@ -18,6 +18,10 @@ jobs:
     timeout-minutes: 90
     steps:
       - uses: actions/checkout@v4
+      - uses: mamba-org/setup-micromamba@v2
+        if: runner.os == 'Linux'
+      - run: sudo env "PATH=$PATH" app/install/tools /opt/samsa-tools
+        if: runner.os == 'Linux'
       - run: app/run self-test
       - run: app/run --demo --check build/samsa.png
         env:
@@ -28,8 +32,10 @@ jobs:
     container: debian:12
     timeout-minutes: 180
     steps:
-      - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git
+      - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git bzip2
       - uses: actions/checkout@v4
+      - uses: mamba-org/setup-micromamba@v2
+      - run: app/install/tools /opt/samsa-tools
       - run: app/cross windows-x64 zip
       - uses: actions/upload-artifact@v4
         with:

@@ -28,7 +28,7 @@ refuse_old_release() {
       "Nothing was installed.$advice"
 }
 
-# No release of Debian or Ubuntu packages all of these yet, so they are the user's to install.
+# Debian's and Ubuntu's own packages of these are too old, so the user installs them, perhaps with app/install/tools.
 refuse_old_tools() {
   local tool name minimum found
   for tool in 'c++ GCC 16' 'cmake CMake 4.4' 'python3 Python 3.15'; do
