@@ -18,6 +18,14 @@ series::Pieces withoutBreaks(std::span<const series::Piece> pieces) {
     return watched;
 }
 
+/// A watched level is a mean, so the true one may lie anywhere between those of its neighbours.
+bool contradicts(const series::Pieces& watched, const series::Piece& piece, qint64 level) {
+    const series::Pieces around = withoutBreaks(series::overlapping(watched, piece.startMs - 1, piece.endMs + 1));
+    const auto [lowest, highest] = std::ranges::minmax(around, {}, &series::Piece::value);
+    return isFarMore(static_cast<double>(level), highest.value()) ||
+           isFarMore(lowest.value(), static_cast<double>(level));
+}
+
 } // namespace
 
 PointValue PointSource::amountIn(qint64 fromMs, qint64 toMs) const {
@@ -44,7 +52,9 @@ PointValue PointSource::levelAt(qint64 timeMs, qint64 reconstructed) const {
     const bool hasDoubt = doubt != past.doubts.end() && doubt->fromMs <= timeMs;
     const QString reason = hasDoubt && (reconstructed < 0 || !doubt->isUnknown) ? doubt->reason : QString();
     const auto seen = series::overlapping(watched, timeMs, timeMs + 1);
-    if (!reason.isEmpty() && !seen.empty() && seen.front().source == series::Source::Watched)
+    const bool wasWatched = !seen.empty() && seen.front().source == series::Source::Watched;
+    // Old timestamps and expired messages make the reconstructed lag too high.
+    if (wasWatched && (!reason.isEmpty() || contradicts(watched, seen.front(), reconstructed)))
         return {std::llround(seen.front().value()), Knowledge::Watched};
     return {reconstructed, reconstructed < 0 ? Knowledge::Unknown : Knowledge::Reconstructed, reason};
 }

@@ -161,6 +161,16 @@ private slots:
         QCOMPARE(part.reason, activity::whyMisdated());
     }
 
+    void aGroupsPointsShowNoLagThatWasSeenNotToBeThere() {
+        const activity::PointSource source{.past = {},
+                                           .watched = {series::Piece::ofLevel(0, 10'000, 4),
+                                                       series::Piece::ofLevel(10'000, 20'000, 6),
+                                                       series::Piece::ofLevel(20'000, 30'000, 500)}};
+        QCOMPARE(source.levelAt(0, 600).value, 4);
+        QCOMPARE(source.levelAt(0, 2).value, 2);
+        QCOMPARE(source.levelAt(10'000, 600).value, 600);
+    }
+
     void aGroupsPointsHaveNoDoubtAboutAWatchedTime() {
         const activity::PointSource source{.past = {.doubts = {{0, 120'000, true, u"it has expired"_s}}},
                                            .watched = {{60'000, 120'000, 90}}};
