@@ -148,7 +148,7 @@ private slots:
 
     /// every_operation_test.cpp also finds an operation that sends messages by what its plan does.
     void everyDoorOfTheRegistryHasARow() {
-        const QStringList others = u"undo watch mcp use cluster demo self-test"_s.split(u' ');
+        const QStringList others = u"undo review watch mcp use cluster demo self-test"_s.split(u' ');
         for (const auto& command : app::commands::commandTable())
             QVERIFY2(tests::isSendingDoor(command.name) || tests::isReadingDoor(command.name) ||
                          others.contains(command.name),
