@@ -4,7 +4,6 @@ pkg_check_modules(ZSTD REQUIRED IMPORTED_TARGET libzstd)
 pkg_check_modules(LZ4 REQUIRED IMPORTED_TARGET liblz4)
 find_package(Snappy REQUIRED)
 
-
 # Messages are generated at build time; the generator says what it writes, so nothing is listed twice.
 set(output "${SAMSA_GENERATED_DIR}/embedded-broker/protocol")
 set(generate "${Python3_EXECUTABLE}" "${CMAKE_CURRENT_SOURCE_DIR}/generator/generate.py" "${CMAKE_CURRENT_SOURCE_DIR}/schema" "${output}")

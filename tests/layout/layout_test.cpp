@@ -291,8 +291,8 @@ private slots:
     void onlyThePlatformLayerKnowsTheSystem() {
         static const QRegularExpression header(u"^\\s*#\\s*include\\s*<(csignal|.*\\.h)>"_s);
         static const QRegularExpression library(
-            u"^(absl|fmt|nanosvg|QtCore|openssl|librdkafka|re2|google/"
-            u"protobuf|yaml-cpp|curl|gssapi|qt6keychain|fontconfig)/|"
+            u"^(absl|fmt|nanosvg|openssl|librdkafka|re2|google/protobuf|yaml-cpp|curl|gssapi|qt6keychain|fontconfig)/|"
+            "^QtCore/qiterator\\.h$|"
             "^(zlib|zstd|lz4frame|snappy|sqlite3|simdjson|expat|iconv|microhttpd|qcustomplot|immintrin|arm_neon)\\.h$"_s);
         static const QRegularExpression inside(u"#include \"embedded-broker/platform/(.*/|native_)|\"/proc/"_s);
         QStringList bad;

@@ -98,17 +98,17 @@ private slots:
         const QTemporaryDir otherHome;
         auto environment = QProcessEnvironment::systemEnvironment();
         environment.insert(u"SAMSA_HOME"_s, otherHome.path());
-        const auto run = [&environment](const QString& line) {
-            return tests::run(QStringLiteral(SAMSA_TEST_PROGRAM), line.split(u' '), {}, environment);
+        const auto codeOf = [&environment](const QString& line) {
+            return tests::run(QStringLiteral(SAMSA_TEST_PROGRAM), line.split(u' '), {}, environment).code;
         };
-        const auto codeOf = [&run](const QString& line) { return run(line).code; };
         const QString& servers = m_config.bootstrapServers;
         QCOMPARE(codeOf(u"connection add prod --production --yes --servers "_s + servers), 0);
         QCOMPARE(codeOf(u"review -b "_s + servers), 3);
         QCOMPARE(codeOf(u"finding accept retention-overtakes-group --reason known --yes -b "_s + servers), 0);
-        // The exit code stays 3, because single replicas are severe on a cluster that is not local.
-        const auto findings = consumerFindings(run(u"review -c prod --json"_s));
-        QCOMPARE(findings.value(u"retention-overtakes-group:ledger"_s).value(u"reason").toString(), u"known"_s);
+        // Single replicas are severe too, because this profile does not know that the cluster is local.
+        QCOMPARE(codeOf(u"review -c prod"_s), 3);
+        QCOMPARE(codeOf(u"finding accept single-replica --reason known --yes -b "_s + servers), 0);
+        QCOMPARE(codeOf(u"review -c prod"_s), 0);
     }
 
     void eachPrintedCommandFixesItsFindingAndCanBeUndone() {
