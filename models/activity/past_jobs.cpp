@@ -17,22 +17,6 @@ namespace {
 
 constexpr qint64 kLeadUpMs = 15 * kMinuteMs;
 
-/// What the history has of the series from `earlierMs` before the period on, and then what is in memory.
-series::PiecesByKey watchedPieces(const PastJob& job, const QList<series::SeriesKey>& keys, qint64 earlierMs = 0) {
-    auto all = job.reconstructor->readWatched(job.cluster, keys, job.period.fromMs - earlierMs, job.period.toMs);
-    for (const auto& [key, recent] : job.recent.asKeyValueRange()) {
-        Pieces& pieces = all[key];
-        if (recent.isEmpty())
-            continue;
-        const qint64 seamMs = recent.first().startMs;
-        pieces.removeIf([seamMs](const Piece& piece) { return piece.startMs >= seamMs; });
-        if (!pieces.isEmpty())
-            pieces.last() = series::partOf(pieces.last(), pieces.last().startMs, seamMs);
-        pieces += recent;
-    }
-    return all;
-}
-
 /// The diagnosis needs the timeline, so a watched time that is missing from it must be read like a gap.
 Pieces piecesInTimeline(Pieces watched, const timeline::Timeline& timeline) {
     const qint64 untilMs = timeline::lastReadingBeforeBreakMs(timeline);
@@ -70,6 +54,21 @@ series::SeriesKey clusterKey() {
 
 series::SeriesKey topicKey(const QString& topic) {
     return {series::Quantity::MessagesPerSecond, series::Scope::Topic, topic};
+}
+
+series::PiecesByKey watchedPieces(const PastJob& job, const QList<series::SeriesKey>& keys, qint64 earlierMs) {
+    auto all = job.reconstructor->readWatched(job.cluster, keys, job.period.fromMs - earlierMs, job.period.toMs);
+    for (const auto& [key, recent] : job.recent.asKeyValueRange()) {
+        Pieces& pieces = all[key];
+        if (recent.isEmpty())
+            continue;
+        const qint64 seamMs = recent.first().startMs;
+        pieces.removeIf([seamMs](const Piece& piece) { return piece.startMs >= seamMs; });
+        if (!pieces.isEmpty())
+            pieces.last() = series::partOf(pieces.last(), pieces.last().startMs, seamMs);
+        pieces += recent;
+    }
+    return all;
 }
 
 QList<past::Period> gapsIn(const Pieces& watched, const past::Period& period, qint64 watchedSinceMs) {

@@ -34,6 +34,8 @@ struct Filling {
 series::SeriesKey topicKey(const QString& topic);
 /// The series that shows when the cluster as a whole was watched.
 series::SeriesKey clusterKey();
+/// What the history has of the series from `earlierMs` before the period on, and then what is in memory.
+series::PiecesByKey watchedPieces(const PastJob& job, const QList<series::SeriesKey>& keys, qint64 earlierMs = 0);
 /// The stretches of the period before `watchedSinceMs` that `watched` does not cover, newest first. Each begins on a
 /// boundary, and close ones are merged.
 QList<past::Period> gapsIn(const series::Pieces& watched, const past::Period& period, qint64 watchedSinceMs);

@@ -2,6 +2,7 @@
 
 #include "models/activity/past_handover.h"
 #include "models/activity/past_jobs.h"
+#include "models/activity/reading_holes.h"
 #include "models/base/task.h"
 #include "models/inventory/group_changes.h"
 #include "models/problems/problem_log.h"
@@ -197,6 +198,8 @@ struct PastRequest::Private {
         });
         if (!dueGroups.isEmpty())
             return startGroup(dueGroups.first(), dueGroups.size());
+        if (view == View::Group && !done.isEmpty() && !isDone(readKey(), holesUntilMs()))
+            return startHoles();
         conclude();
     }
 
@@ -306,6 +309,28 @@ struct PastRequest::Private {
                 budget.hasRunOut = budget.hasRunOut || hadRunOut;
                 noteDone(key, job, failureOf(job, read));
             });
+    }
+
+    [[nodiscard]] series::SeriesKey readKey() const { return session->timeline()->readKey(groups.first()); }
+
+    /// No hole of the group's line of reading ends later.
+    [[nodiscard]] qint64 holesUntilMs() const {
+        const series::Series* reading = session->metrics()->series(readKey());
+        const auto holes = reading != nullptr ? holesIn(reading->pieces()) : series::Pieces();
+        return std::max(watchedSinceMs(*session->timeline(), groups.first()), holes.isEmpty() ? 0 : holes.last().endMs);
+    }
+
+    void startHoles() {
+        const series::SeriesKey key = readKey();
+        const QString group = groups.first();
+        PastJob started =
+            jobFor({key, timeline::Timeline::writtenKey(group)}, watchedSinceMs(*session->timeline(), group));
+        started.period.toMs = std::min(period.toMs, holesUntilMs());
+        const bool areEarlierOnesRead = isDone(key, 0) && done.value(key).again.isForever();
+        const qint64 afterMs = areEarlierOnesRead ? done.value(key).period.toMs : period.fromMs;
+        run(
+            started, [group, afterMs](PastJob& job) { return readHoles(job, group, afterMs); },
+            [this, key](const PastJob& job, const auto& fillings) { takeFillings({key}, job, fillings); });
     }
 
     /// A function for the next job's worker. The application object receives, because it outlives this one.

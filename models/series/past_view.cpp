@@ -82,6 +82,18 @@ QList<Bucket> withTrace(const QList<Bucket>& own, const Traces& traces, const QS
     return outside.isEmpty() ? own : withHolesFilled(own, outside, traces.grid.stepMs, untilMs);
 }
 
+/// A short hole in the line of reading may hold a whole catch-up, which the mean of the rest of its column would hide.
+Pieces withoutColumnsOfShortHoles(const Pieces& pieces, const QList<Doubt>& doubts, qint64 stepMs) {
+    Pieces columns;
+    for (const Doubt& doubt : doubts) {
+        const qint64 startMs = std::max(roundedDown(doubt.fromMs, stepMs), columns.value(columns.size() - 1).endMs);
+        const qint64 endMs = roundedUp(doubt.toMs, stepMs);
+        if (doubt.isUnknown && doubt.toMs - doubt.fromMs < 2 * stepMs && startMs < endMs)
+            columns.append({startMs, endMs});
+    }
+    return partsOutside(pieces, columns);
+}
+
 } // namespace
 
 PastView::PastView(const MetricsStore* store, QObject* parent)
@@ -284,6 +296,9 @@ QList<Bucket> PastView::cut(const SeriesKey& key, qint64 fromMs, qint64 toMs, in
     if (const Pieces past = m_store->reconstruction(key).pieces; !past.isEmpty())
         pieces = watchedOrReconstructed(
             pieces, hasTrace ? partsOutside(past, timesOfTrace(traces, key.entity, outsideUntilMs())) : past);
+    if (key.quantity == Quantity::ReadPerSecond)
+        pieces = withoutColumnsOfShortHoles(pieces, doubts(key, roundedDown(fromMs, stepMs), roundedUp(toMs, stepMs)),
+                                            stepMs);
     const auto own = cutOf(pieces, fromMs, toMs, columns);
     return hasTrace ? withTrace(own, traces, key.entity, fromMs, toMs, columns, outsideUntilMs()) : own;
 }

@@ -171,7 +171,8 @@ private:
                 m_findings.expect(total.amount <= truth + tolerance, said);
 
             // What was written in a break is known from the offsets, unless the period begins or ends in it.
-            const Span around{span.fromMs - 5 * kMinuteMs, span.toMs + 5 * kMinuteMs};
+            // Reading is unknown from the last commit before a break on, and a quiet group's may be ten minutes old.
+            const Span around{span.fromMs - 5 * kMinuteMs, span.toMs + (line.isQuiet() ? 10 : 5) * kMinuteMs};
             const bool isCut = overlaps(disturbed, {span.fromMs - 1, span.fromMs + 1}) ||
                                overlaps(disturbed, {span.toMs - 1, span.toMs + 1});
             const bool isRecreated = line.key.entity == u"scratch" && overlaps(recreations, span);
