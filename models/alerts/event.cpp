@@ -26,6 +26,9 @@ QString oneLine(const QString& text, qsizetype lengthMax) {
 } // namespace
 
 QString Event::alertTitle() const {
+    // A problem that is in doubt has a label of its own, which claims less than the rule's title.
+    if (problem && labelOf(*problem) != problems::specOf(problem->kind).label.text())
+        return oneLine(Text::tr("%1 (%2)", "alert, group or topic").arg(labelOf(*problem), subject), 300);
     Rule named = rule;
     if (rule.spec().takesPattern() && !subject.isEmpty())
         named.pattern = subject;

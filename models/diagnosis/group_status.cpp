@@ -1,6 +1,7 @@
 #include "models/diagnosis/group_status.h"
 
 #include "models/diagnosis/diagnoser.h"
+#include "models/diagnosis/rare_commits.h"
 #include "models/diagnosis/text.h"
 #include "models/problems/problem_log.h"
 #include "models/session/cluster_session.h"
@@ -21,7 +22,7 @@ GroupStatus statusOfProblem(const problems::Problem& problem, qint64 nowMs) {
 }
 
 /// The status of a group in which neither a record nor the diagnosis finds fault.
-GroupStatus untroubledStatus(const session::Group& group, const Diagnosis& diagnosis) {
+GroupStatus untroubledStatus(const session::Group& group, const Diagnosis& diagnosis, Cause cause) {
     using Level = GroupStatus::Level;
     if (group.isReplay)
         return {u"replay"_s, Text::tr("replay")};
@@ -31,10 +32,15 @@ GroupStatus untroubledStatus(const session::Group& group, const Diagnosis& diagn
         return {u"past-end"_s, Text::tr("past the end"), Level::Warning};
     // A summary may be older than the snapshot, so good news also needs the snapshot's lag.
     const bool isUnreadable = group.error || !group.lagCertainty.isUpperBound();
-    if (isUnreadable || diagnosis.cause() == Cause::Unknown)
+    if (isUnreadable || cause == Cause::Unknown)
         return {.label = isUnreadable && !group.pending ? Text::tr("unknown") : causeText(Cause::Unknown)};
-    return {diagnosis.cause() == Cause::None ? u"keeping-up"_s : nameOf(diagnosis.cause()),
-            causeText(diagnosis.cause()), Level::Fine};
+    return {cause == Cause::None ? u"keeping-up"_s : nameOf(cause), causeText(cause), Level::Fine};
+}
+
+/// A diagnosis goes on telling of a loss when the group has long caught up.
+Cause presentCauseOf(const Diagnosis& diagnosis) {
+    const bool keepsUp = diagnosis.findings.size() > 1 && diagnosis.progress().cause == Cause::None;
+    return keepsUp ? Cause::None : diagnosis.cause();
 }
 
 } // namespace
@@ -56,12 +62,14 @@ const problems::Problem* problemOf(const session::ClusterSession& session, const
 }
 
 GroupStatus statusOf(const session::Group& group, const Diagnosis& diagnosis, const problems::Problem* problem) {
-    const Cause cause = diagnosis.cause();
+    const Cause cause = presentCauseOf(diagnosis);
     // Without fresh figures, a record says only what was last seen, unless the diagnosis confirms it.
     if (problem != nullptr && (group.lagCertainty.kind != Certainty::Kind::Stale || isAlarming(cause)))
         return statusOfProblem(*problem, diagnosis.takenMs);
     if (!isAlarming(cause))
-        return untroubledStatus(group, diagnosis);
+        return untroubledStatus(group, diagnosis, cause);
+    if (mayCommitRarely(diagnosis.first()))
+        return {nameOf(cause), Text::tr("no commits"), GroupStatus::Level::Error};
     return {nameOf(cause), causeText(cause),
             stateOf(cause) == u"error" ? GroupStatus::Level::Error : GroupStatus::Level::Warning};
 }

@@ -64,6 +64,34 @@ bool wasUndone(const Problem& loss, const timeline::Timeline& timeline, const se
     return haveEndsGoneBack || (restored > 0 && static_cast<double>(restored) >= loss.amount);
 }
 
+/// Whether the group has read or just committed all but the last seconds of the partition.
+bool isAtEnd(const Hearing& hearing, const timeline::GroupRecord& record, const timeline::Progress& progress) {
+    constexpr qint64 kInFlightMs = 10'000, kJustCommittedMs = 30'000;
+    const timeline::Log* log = hearing.timeline.logOf(progress.partition);
+    if (log == nullptr || progress.lag < 0 || progress.deletedUnread > 0)
+        return false;
+    const qint64 committedMs = progress.commits.stillSinceMs();
+    return progress.lag == 0 || (progress.hasCommit && record.nowMs - committedMs <= kJustCommittedMs &&
+                                 static_cast<double>(progress.position) >= log->ends.at(committedMs - kInFlightMs));
+}
+
+/// Whether the group has caught up, so that the next deletions can take nothing from it.
+bool hasEscapedRetention(const Hearing& hearing, const timeline::GroupRecord& record, const Problem& loss) {
+    constexpr qint64 kKeptUpMs = 2 * 60'000LL, kComesBackWithinMs = 3'600'000;
+    // A slow consumer that continues at the end after each loss has not caught up, and soon falls behind again.
+    const qint64 jumpMs = record.jumps.isEmpty() ? 0 : record.jumps.last().timeMs;
+    if (record.nowMs - std::max({loss.recoveringSinceMs, jumpMs, hearing.timeline.resumedMs}) < kKeptUpMs)
+        return false;
+    // A group that has caught up before, and lost messages again, must wait for the whole recovery.
+    const Problem* earlier = hearing.problems.findEnded(loss.kind, loss.subject);
+    if (earlier != nullptr && loss.startMs - earlier->endMs < kComesBackWithinMs)
+        return false;
+    return std::ranges::all_of(loss.partitions, [&](const client::TopicPartition& partition) {
+        const timeline::Progress* progress = record.find(partition);
+        return progress != nullptr && isAtEnd(hearing, record, *progress);
+    });
+}
+
 } // namespace
 
 LossJudge::Counted& LossJudge::countedOf(const QString& group, const problems::ProblemLog& problems) {
@@ -185,8 +213,12 @@ void LossJudge::judge(const Hearing& hearing, const session::GroupsSnapshot& gro
         const timeline::GroupRecord* record = hearing.timeline.groupOf(group.id);
         if (record == nullptr || record->nowMs < hearing.timeline.resumedMs || group.isReplay)
             continue;
-        if (!count(hearing, group.id, topics) && !group.error && group.lagCertainty.kind < Certainty::Kind::Stale)
-            hearing.problems.reportFine(Problem::Kind::Expired, group.id, hearing.nowMs);
+        if (count(hearing, group.id, topics) || group.error || group.lagCertainty.kind >= Certainty::Kind::Stale)
+            continue;
+        hearing.problems.reportFine(Problem::Kind::Expired, group.id, hearing.nowMs);
+        if (const Problem* loss = hearing.problems.find(Problem::Kind::Expired, group.id);
+            loss != nullptr && hasEscapedRetention(hearing, *record, *loss))
+            hearing.problems.reportGone(Problem::Kind::Expired, group.id, hearing.nowMs);
     }
     for (auto group = m_vanished.keyBegin(); group != m_vanished.keyEnd(); ++group) {
         if (hearing.timeline.groupOf(*group) == nullptr)

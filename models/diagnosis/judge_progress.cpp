@@ -2,6 +2,7 @@
 #include "models/diagnosis/judge.h"
 
 #include "models/diagnosis/left_over.h"
+#include "models/diagnosis/rare_commits.h"
 #include "models/timeline/last_break.h"
 
 #include <algorithm>
@@ -166,7 +167,7 @@ void dateProblem(Problem& problem, const Finding& finding, const GroupRecord& re
 Problem problemOfFinding(const Finding& finding, const Diagnosis& diagnosis, const GroupRecord& record) {
     Problem problem{.kind = kindOfFinding(finding, record),
                     .subject = record.group,
-                    .cause = nameOf(finding.cause),
+                    .cause = recordedCauseOf(finding),
                     .amount = static_cast<double>(std::max<qint64>(0, diagnosis.lag.value)),
                     .partitions = finding.partitions};
     problem.isSevere = problem.kind == Problem::Kind::Stalled || stateOf(finding.cause) == u"error";
@@ -245,7 +246,7 @@ bool keepsItsWords(const Problem& open, const Problem& seen, const GroupRecord& 
     if (open.kind == Problem::Kind::Stalled && seen.kind == Problem::Kind::Stopped)
         return record.nowMs - std::max(record.membersChangedMs, record.resumedMs) < kRestartBackoffMaxMs;
     if (isStandstill(seen.kind))
-        return open.kind == seen.kind && differsForMs < kCauseSettlesMs;
+        return open.kind == seen.kind && differsForMs < kCauseSettlesMs && open.cause != problems::details::kNoCommits;
     if (isStandstill(open.kind))
         return !hasLeftStandstill(open, record, record.nowMs - kStandstillMs);
     return differsForMs < kCauseSettlesMs;

@@ -72,7 +72,7 @@ void countLoss(Finding& loss, const Finding& progress, qint64 lost, Certainty::K
         loss.sentence =
             Text::tr("About %Ln message(s) were deleted before the group read them.", nullptr, plural(lost));
     if (isTooSlow(progress))
-        loss.sentence.prepend(Text::tr("The group is too slow, and is losing messages.") + u' ');
+        loss.sentence.prepend(Text::tr("The group is too slow, and has lost messages.") + u' ');
 }
 
 /// Puts the loss first. Nothing after it may call the group's state harmless.

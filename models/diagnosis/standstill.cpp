@@ -4,6 +4,7 @@
 
 #include "models/client/admin_types.h"
 #include "models/diagnosis/diagnose.h"
+#include "models/diagnosis/rare_commits.h"
 #include "models/diagnosis/recent_changes.h"
 #include "models/diagnosis/text.h"
 
@@ -96,6 +97,17 @@ qint64 peersPatienceMs(const QList<Reader>& readers) {
     for (const auto& each : readers)
         patienceMs = std::max(patienceMs, each.patienceMs());
     return patienceMs;
+}
+
+/// For members that are silent before Samsa has seen how often any of them commits.
+void addStuckOrCommittingRarely(Examination& examination, const Partitions& partitions) {
+    const History& history = examination.history;
+    for (const auto* each : partitions)
+        examination.explain({each}, Cause::Stuck, Text::tr("no commits"),
+                            history.nowMs - uncommittedMs(history, *each));
+    addWaiting(examination, partitions, Text::tr("The group is stuck in %1, or commits only rarely."),
+               Text::tr("Nothing has been committed there for %1, although messages wait."));
+    examination.findings.last().figures.insert(kMayCommitRarely, true);
 }
 
 } // namespace
@@ -289,7 +301,9 @@ void findStuckMembers(Examination& examination, const QList<Reader>& readers) {
         }
     const bool isWholeGroup = silent.size() > 1 && silent.size() == readers.size();
     const bool isStatic = !silent.isEmpty() && !silent.first()->member->instanceId.isEmpty();
-    if (isWholeGroup)
+    if (!silent.isEmpty() && peersPatienceMs(readers) < 0 && silenceMs(history, *silent.first()) < kBeyondDoubtMs)
+        addStuckOrCommittingRarely(examination, stuck);
+    else if (isWholeGroup)
         addWaiting(examination, stuck, Text::tr("All members are stuck in %1."),
                    Text::tr("None has committed for %1."));
     else if (!stuck.isEmpty())

@@ -5,6 +5,7 @@
 #include "models/base/time_zone.h"
 #include "models/client/admin_types.h"
 #include "models/diagnosis/diagnoser.h"
+#include "models/diagnosis/rare_commits.h"
 #include "models/groups/text.h"
 #include "models/problems/problem_log.h"
 #include "models/session/cluster_session.h"
@@ -52,7 +53,7 @@ QString reasonText(const Diagnosis& diagnosis, const problems::Problem* problem,
         return diagnosis.first().evidence; // It says why the group reads no topic.
     if (problem == nullptr || diagnosis.lag.certainty.kind == Certainty::Kind::Stale)
         return diagnosis.cause() == Cause::None ? QString() : diagnosis.headline();
-    const bool agrees = problem->recoveringSinceMs == 0 && nameOf(diagnosis.progress().cause) == problem->cause;
+    const bool agrees = problem->recoveringSinceMs == 0 && recordedCauseOf(diagnosis.progress()) == problem->cause;
     const QString start = nowMs - problem->startMs > kWithinDayMs
                               ? format::dayAndClock(problem->startMs, false)
                               : zone::at(problem->startMs).toString(QStringLiteral("HH:mm"));

@@ -125,6 +125,14 @@ QString ofDisk(const Problem& problem) {
              format::bytes(detailOf(problem, u"freeBytes"_s).toLongLong()), detailOf(problem, u"directory"_s));
 }
 
+QString ofStalled(const Problem& problem) {
+    if (problem.cause != kNoCommits)
+        return {};
+    return (problem.isOpen() ? ProblemText::tr("Group %1 is stalled, or commits only rarely.")
+                             : ProblemText::tr("Group %1 committed nothing for a while, although messages waited."))
+        .arg(problem.subject);
+}
+
 QString ofStopped(const Problem& problem) {
     if (problem.cause != kBeyondRetention)
         return {};
@@ -132,8 +140,14 @@ QString ofStopped(const Problem& problem) {
 }
 
 QString ofExpired(const Problem& problem) {
-    return ProblemText::tr("About %Ln message(s) expired before group %1 read them.", nullptr, amountPlural(problem))
-        .arg(problem.subject);
+    QString loss =
+        ProblemText::tr("About %Ln message(s) expired before group %1 read them.", nullptr, amountPlural(problem))
+            .arg(problem.subject);
+    // The record stays open between two deletions, and for a while after the last.
+    if (problem.recoveringSinceMs == 0)
+        return loss;
+    return ProblemText::tr("%1 Samsa has seen no further loss since %2.")
+        .arg(loss, format::dayAndClock(problem.seenMs));
 }
 
 QString ofLag(const Problem& problem) {

@@ -8,6 +8,8 @@ namespace models::problems::details {
 
 /// The cause of a stop that Samsa did not watch, and that lasted longer than its topic keeps messages.
 inline constexpr QStringView kBeyondRetention = u"beyond-retention";
+/// The cause of a stall whose group may also commit rarely, because Samsa has not seen how often it does.
+inline constexpr QStringView kNoCommits = u"no-commits";
 
 /// The count as the number that chooses a plural form.
 int pluralOf(qint64 count);
@@ -21,6 +23,7 @@ QString ofOffline(const Problem& problem);      ///< "topics", like the next two
 QString ofUnderMinIsr(const Problem& problem);
 QString ofUnderReplicated(const Problem& problem);
 QString ofDisk(const Problem& problem); ///< "directory" and "freeBytes"
+QString ofStalled(const Problem& problem);
 QString ofStopped(const Problem& problem);
 QString ofExpired(const Problem& problem);
 QString ofLag(const Problem& problem);         ///< "isInTime" if a limit in seconds is exceeded

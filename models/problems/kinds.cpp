@@ -184,6 +184,7 @@ constexpr std::array kKindTable{
              .past = {QT_TRANSLATE_NOOP("Problem", "Group %1 was stalled.")},
              .several = {QT_TRANSLATE_NOOP("Problem", "%1 groups are stalled, and %2 is furthest behind.")},
              .badge = {QT_TRANSLATE_NOOP("Problem", "%1 stalled")},
+             .detailed = details::ofStalled,
              .button = kSeeWhy,
              .page = "groups",
              .events = {QT_TRANSLATE_NOOP("ProblemEvents", "group stalled"),

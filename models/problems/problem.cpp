@@ -1,6 +1,6 @@
 #include "models/problems/problem.h"
 
-#include "models/problems/kinds.h"
+#include "models/problems/kind_details.h"
 
 namespace models::problems {
 
@@ -17,6 +17,9 @@ std::optional<Problem::Kind> problemKindOf(const QString& name) {
 }
 
 QString labelOf(const Problem& problem) {
+    constexpr KindText kNoCommitsLabel{QT_TRANSLATE_NOOP("Problem", "No commits")};
+    if (problem.cause == details::kNoCommits)
+        return kNoCommitsLabel.text();
     return specOf(problem.kind).label.text();
 }
 

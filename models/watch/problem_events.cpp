@@ -1,6 +1,6 @@
 #include "models/watch/problem_events.h"
 
-#include "models/problems/kinds.h"
+#include "models/problems/kind_details.h"
 
 #include <QCoreApplication>
 
@@ -11,9 +11,12 @@ std::optional<session::Event> eventOf(const problems::Problem& problem) {
     const problems::KindSpec& spec = problems::specOf(problem.kind);
     if (spec.events.began == nullptr || problem.isMuted(problem.seenMs))
         return std::nullopt;
+    constexpr problems::KindSpec::Events kOfNoCommits{
+        QT_TRANSLATE_NOOP("ProblemEvents", "group may be stalled"),
+        QT_TRANSLATE_NOOP("ProblemEvents", "group no longer looks stalled")};
+    const auto& titles = problem.cause == problems::details::kNoCommits ? kOfNoCommits : spec.events;
     session::Event event;
-    event.title =
-        QCoreApplication::translate("ProblemEvents", problem.isOpen() ? spec.events.began : spec.events.ended);
+    event.title = QCoreApplication::translate("ProblemEvents", problem.isOpen() ? titles.began : titles.ended);
     if (problem.isOpen()) {
         event.wallMs = problem.startMs;
         event.kind = session::EventKind::ProblemBegan;

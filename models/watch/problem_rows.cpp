@@ -3,7 +3,7 @@
 #include "models/base/format.h"
 #include "models/base/time_zone.h"
 #include "models/client/partition_names.h"
-#include "models/diagnosis/diagnosis.h"
+#include "models/diagnosis/rare_commits.h"
 #include "models/watch/text.h"
 
 #include <cmath>
@@ -47,12 +47,9 @@ QStringList boldNamesOf(const Problem& problem) {
 
 QString sentenceOfRecord(const Problem& problem, const RowSource& source) {
     constexpr qint64 kSeenRecentlyMs = 5 * 60'000LL;
-    const bool looksFine = isRecovering(problem, source.nowMs);
     if (problem.kind == Problem::Kind::Expired) // The messages stay lost, whatever the group does now.
-        return looksFine ? Text::tr("%1 It has lost none since %2.")
-                               .arg(sentenceOf(problem), minuteText(problem.seenMs, source.nowMs))
-                         : sentenceOf(problem);
-    if (looksFine)
+        return sentenceOf(problem);
+    if (isRecovering(problem, source.nowMs))
         return Text::tr("%1 It looks fine now, and Samsa is checking that it stays that way.").arg(sentenceOf(problem));
     // Some judges go on without Kafka, and have just seen their problems.
     constexpr qint64 kJustSeenMs = 5000;
@@ -70,6 +67,8 @@ QString patternOfFinding(const diagnosis::Finding& finding) {
     using diagnosis::Cause;
     switch (finding.cause) {
     case Cause::Stuck:
+        if (mayCommitRarely(finding))
+            return Text::tr("%1 is stuck in %2, or commits only rarely.");
         return finding.crashesAtMessage ? Text::tr("%1 keeps crashing at a message in %2.")
                                         : Text::tr("%1 is stuck in %2.");
     case Cause::NoMembers:
@@ -143,15 +142,21 @@ problems::Button buttonToGroups(const QList<Problem>& problems) {
     return button;
 }
 
+bool isInDoubt(const Problem& problem) {
+    return problem.cause == problems::details::kNoCommits;
+}
+
 /// The problems are of one kind, which has subjects.
 ProblemRow rowOfSeveral(const QList<Problem>& problems) {
     const Problem& worst = *std::ranges::max_element(problems, {}, [](const Problem& each) {
         return std::pair(each.recoveringSinceMs == 0 || each.kind == Problem::Kind::Expired, each.amount);
     });
+    const QString sentence = std::ranges::any_of(problems, isInDoubt)
+                                 ? Text::tr("%1 groups are stalled or commit only rarely, and %2 is furthest behind.")
+                                 : problems::specOf(worst.kind).several.text();
     ProblemRow row{.kind = worst.kind,
                    .label = labelOf(worst),
-                   .sentence =
-                       problems::specOf(worst.kind).several.text().arg(format::count(problems.size()), worst.subject),
+                   .sentence = sentence.arg(format::count(problems.size()), worst.subject),
                    .names = boldNamesOf(worst),
                    .button = worst.isOfGroup() ? buttonToGroups(problems) : buttonOf(worst)};
     linkRecords(row, problems);
@@ -165,7 +170,7 @@ QString badgeOf(const KindSpec& spec, const QList<Problem>& problems) {
         (spec.limit.unit == problems::Unit::Partitions || spec.limit.unit == problems::Unit::Messages);
     FigureSum sum;
     for (const Problem& problem : problems)
-        sum.add(countsValue ? problem.value : Figure{1, {}});
+        sum.add(countsValue ? problem.value : Figure{1, isInDoubt(problem) ? Certainty::atMost({}) : Certainty()});
     const Figure count = sum.total();
     if (count.value <= 0)
         return {};

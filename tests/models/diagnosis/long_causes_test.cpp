@@ -356,7 +356,7 @@ void staysTooSlowAndLosing(Scene& scene, int seconds) {
     for (int passed = 0; passed < seconds; passed += 10) {
         const Diagnosis& found = scene.watch(10);
         QCOMPARE(scene.causes().join(u' '), u"expired too-slow"_s);
-        QVERIFY(found.headline().contains(u"too slow, and is losing messages"));
+        QVERIFY(found.headline().contains(u"too slow, and has lost messages"));
         QCOMPARE(found.catchUp.kind, Estimate::Kind::Never);
         QVERIFY2(std::abs(found.readPerSecond - 0.5) < 0.25, qPrintable(QString::number(found.readPerSecond)));
     }

@@ -38,12 +38,14 @@ inline void addPlots(std::initializer_list<std::span<const Plot>> lists) {
             QTest::newRow(plot.name) << &plot;
 }
 
-/// The variants are Scene's seeds. SAMSA_SEEDS=N plays the first N instead.
+/// The variants are Scene's seeds. SAMSA_SEEDS=N plays N instead, from SAMSA_FIRST_SEED on.
 inline void playPlot(int firstVariant, int lastVariant) {
     QFETCH(const Plot*, plot);
     const QStringList expected = QString::fromLatin1(plot->causes).split(u' ');
-    if (const int seeds = qEnvironmentVariableIntValue("SAMSA_SEEDS"); seeds > 0)
-        std::tie(firstVariant, lastVariant) = std::pair(0, seeds - 1);
+    if (const int seeds = qEnvironmentVariableIntValue("SAMSA_SEEDS"); seeds > 0) {
+        firstVariant = qEnvironmentVariableIntValue("SAMSA_FIRST_SEED");
+        lastVariant = firstVariant + seeds - 1;
+    }
     QList<int> variants(lastVariant - firstVariant + 1);
     std::iota(variants.begin(), variants.end(), firstVariant);
     if (plot->hardVariant > lastVariant)

@@ -203,7 +203,8 @@ private slots:
         scene.addPartitions(QList<double>(6, 10));
         scene.addMembers({0});
         scene.partitions[3].rate = 0;
-        QCOMPARE(scene.watch(170).headline(), u"The group is stuck in orders (partitions 0\u20132, 4, 5)."_s);
+        QCOMPARE(scene.watch(170).headline(),
+                 u"The group is stuck in orders (partitions 0\u20132, 4, 5), or commits only rarely."_s);
     }
 
     void givesOneCauseOneActionAndRoundNumbers() {

@@ -139,7 +139,7 @@ private slots:
         QCOMPARE(rows.size(), 4);
         QVERIFY(rows[1].kind == Kind::Stopped);
         QVERIFY(rows[2].isRecovering && rows[2].sentence.startsWith(u"Group recovered was stalled."));
-        QVERIFY(rows[3].isRecovering && !rows[3].isSevere && rows[3].sentence.contains(u"lost none since"));
+        QVERIFY(rows[3].isRecovering && !rows[3].isSevere && rows[3].sentence.contains(u"no further loss since"));
     }
 
     void mutedProblemsLeaveTheCounts() {
