@@ -2,8 +2,8 @@
 
 #include "models/alerts/alert_changes.h"
 #include "models/alerts/alert_operations.h"
+#include "models/alerts/rule_duration.h"
 #include "models/alerts/text.h"
-#include "models/base/moment.h"
 
 #include <QJsonArray>
 
@@ -84,6 +84,9 @@ Result<operations::Plan> AlterRules::plan(operations::Context& context) const {
     plan.target = plan.lines.size() == 1 ? plan.lines.first().what
                                          : Text::tr("%n rule(s)", nullptr, static_cast<int>(plan.lines.size()));
     plan.consequences = {Text::tr("The cluster is not changed.")};
+    for (const auto& rule : set)
+        if (const QString delay = delayText(rule); !delay.isEmpty() && !plan.consequences.contains(delay))
+            plan.consequences.append(delay);
     plan.expectation = operations::fingerprint(facts);
     plan.undo = undo;
     plan.undoText = Text::tr("Undo restores the previous rules.");
@@ -134,7 +137,7 @@ Result<operations::Change> ruleToSet(const operations::Arguments& arguments, con
     if (arguments.has(u"limit"_s))
         rule = TRY(withLimit(rule, arguments.text(u"limit"_s)));
     if (arguments.has(u"for"_s))
-        rule.forMs = TRY(parseDuration(arguments.text(u"for"_s)));
+        rule = TRY(withDuration(rule, arguments.text(u"for"_s)));
     return operations::Change(AlterRules{.set = {rule}});
 }
 

@@ -78,7 +78,13 @@ private:
 /// Finds the topics that were steadily busy, and have had no message for much longer than they ever paused.
 class SilenceJudge {
 public:
-    void judge(const Hearing& hearing, const session::TopicsSnapshot& topics);
+    /// A rule may ask to hear of a silence sooner than Samsa would record it by itself.
+    struct Wish {
+        problems::Subscription rule = {};
+        qint64 afterMs = 0;
+    };
+
+    void judge(const Hearing& hearing, const session::TopicsSnapshot& topics, const QList<Wish>& wishes = {});
     /// From now on, these topics are also judged by their traffic in the times that Samsa did not watch.
     void takePast(const timeline::PastEnds& ends);
 
@@ -91,7 +97,7 @@ private:
     };
     static Expectation expectationOf(const Hearing& hearing, const QString& topic, const timeline::TopicRecord& record,
                                      qint64 lastMessageMs);
-    void judgeTopic(const Hearing& hearing, const QString& topic, const timeline::TopicRecord& record);
+    void judgeTopic(const Hearing& hearing, const QString& topic, const timeline::TopicRecord& record, qint64 leastMs);
 
     timeline::PastEnds m_pastEnds;
     QHash<QString, Expectation> m_expectations;

@@ -2,6 +2,7 @@
 #include "models/diagnosis/judge.h"
 
 #include "models/diagnosis/silence_rule.h"
+#include "models/problems/notice_time.h"
 
 #include <algorithm>
 
@@ -11,6 +12,7 @@ using problems::Problem;
 
 namespace {
 
+/// Unless a rule asks for less, a shorter silence is no problem.
 constexpr qint64 kSilenceLeastMs = 5 * 60'000LL;
 constexpr qint64 kBusyMinuteMs = 60'000;
 
@@ -41,28 +43,33 @@ double steadyRateOf(const QList<Rise>& rises, qint64 untilMs) {
     constexpr qint64 kMinutesMax = 180;
     struct Minute {
         double messages = 0;
+        qint64 risingMs = 0; ///< From the start of its first rise to its end.
         bool isBusy = false;
-        bool isUnwatched = false;
     };
-    QList<Minute> minutes(kMinutesMax); // The last one comes first.
+    QList<Minute> minutes(kMinutesMax + 1); // The last one comes first.
     for (const Rise& rise : rises) {
-        const bool isWatched = rise.toMs - rise.fromMs <= kBusyMinuteMs;
-        const qint64 newest = (untilMs - rise.toMs) / kBusyMinuteMs;
-        const qint64 oldest = std::min(kMinutesMax - 1, (untilMs - rise.fromMs - 1) / kBusyMinuteMs);
-        for (qint64 i = newest; i <= oldest; ++i) {
-            (isWatched ? minutes[i].isBusy : minutes[i].isUnwatched) = true;
-            minutes[i].messages += isWatched && i == newest ? static_cast<double>(rise.messages) : 0;
+        const qint64 lengthMs = rise.toMs - rise.fromMs;
+        const qint64 oldest = std::min(kMinutesMax, (untilMs - rise.fromMs - 1) / kBusyMinuteMs);
+        for (qint64 i = (untilMs - rise.toMs) / kBusyMinuteMs; i <= oldest; ++i) {
+            const qint64 endMs = untilMs - i * kBusyMinuteMs, fromMs = std::max(rise.fromMs, endMs - kBusyMinuteMs);
+            const double part =
+                static_cast<double>(std::min(rise.toMs, endMs) - fromMs) / static_cast<double>(lengthMs);
+            minutes[i].messages += part * static_cast<double>(rise.messages);
+            minutes[i].risingMs = std::max(minutes[i].risingMs, endMs - fromMs);
+            minutes[i].isBusy = minutes[i].isBusy || lengthMs <= kBusyMinuteMs;
         }
     }
     qint64 busyMs = 0;
     double messages = 0;
-    for (const Minute& minute : std::as_const(minutes)) {
-        if (!minute.isBusy && !minute.isUnwatched)
-            break;
-        messages += minute.messages;
-        busyMs += minute.isBusy ? kBusyMinuteMs : 0;
-        if (isSteadyTraffic(busyMs, messages))
-            return messages * 1000 / static_cast<double>(busyMs);
+    for (qsizetype i = 0; i < kMinutesMax && minutes[i].risingMs > 0; ++i) {
+        if (!minutes[i].isBusy)
+            continue;
+        messages += minutes[i].messages;
+        busyMs += kBusyMinuteMs;
+        if (!isSteadyTraffic(busyMs, messages))
+            continue;
+        const qint64 beforeTrafficMs = minutes[i + 1].risingMs > 0 ? 0 : kBusyMinuteMs - minutes[i].risingMs;
+        return messages * 1000 / static_cast<double>(busyMs - beforeTrafficMs);
     }
     return 0;
 }
@@ -97,6 +104,15 @@ timeline::TopicRecord withPastEnds(timeline::TopicRecord record, const QList<tim
     return record;
 }
 
+qint64 leastSilenceMs(const QString& topic, const QList<SilenceJudge::Wish>& wishes) {
+    qint64 leastMs = kSilenceLeastMs;
+    for (const auto& [rule, afterMs] : wishes) {
+        if (afterMs < leastMs && rule.matches(topic))
+            leastMs = afterMs;
+    }
+    return std::max(leastMs, problems::noticedAfterMs(Problem::Kind::Silent));
+}
+
 } // namespace
 
 SilenceJudge::Expectation SilenceJudge::expectationOf(const Hearing& hearing, const QString& topic,
@@ -119,10 +135,11 @@ SilenceJudge::Expectation SilenceJudge::expectationOf(const Hearing& hearing, co
             pauseMs = std::max(pauseMs, endMs - earlier.startMs);
     }
     const auto noticeableMs = static_cast<qint64>(kSilenceMessages * 1000 / perSecond);
-    return {lastMessageMs, std::max({kSilenceLeastMs, noticeableMs, kTimesThePause * pauseMs}), perSecond};
+    return {lastMessageMs, std::max(noticeableMs, kTimesThePause * pauseMs), perSecond};
 }
 
-void SilenceJudge::judgeTopic(const Hearing& hearing, const QString& topic, const timeline::TopicRecord& record) {
+void SilenceJudge::judgeTopic(const Hearing& hearing, const QString& topic, const timeline::TopicRecord& record,
+                              qint64 leastMs) {
     constexpr qint64 kProducersReturnMs = 2 * 60'000LL;
     qint64 lastMessageMs = 0;
     qint64 readMs = hearing.nowMs;
@@ -136,7 +153,7 @@ void SilenceJudge::judgeTopic(const Hearing& hearing, const QString& topic, cons
     if (open != nullptr && isSeenAgain && hearing.nowMs - lastMessageMs <= kBusyMinuteMs)
         return hearing.problems.reportFine(Problem::Kind::Silent, topic, hearing.nowMs);
     const qint64 silentMs = readMs - lastMessageMs;
-    if (readMs < hearing.timeline.resumedMs || silentMs < kSilenceLeastMs)
+    if (readMs < hearing.timeline.resumedMs || silentMs < leastMs)
         return;
     if (open != nullptr)
         return hearing.problems.report(Problem(*open), hearing.nowMs);
@@ -158,9 +175,10 @@ void SilenceJudge::judgeTopic(const Hearing& hearing, const QString& topic, cons
                             hearing.nowMs);
 }
 
-void SilenceJudge::judge(const Hearing& hearing, const session::TopicsSnapshot& topics) {
-    constexpr qint64 kEveryMs = 20'000;
-    if (std::abs(hearing.nowMs - m_judgedMs) < kEveryMs)
+void SilenceJudge::judge(const Hearing& hearing, const session::TopicsSnapshot& topics, const QList<Wish>& wishes) {
+    constexpr qint64 kEveryMs = 20'000, kHurriedEveryMs = 5000;
+    const bool isHurried = std::ranges::any_of(wishes, [](const Wish& each) { return each.afterMs < kSilenceLeastMs; });
+    if (std::abs(hearing.nowMs - m_judgedMs) < (isHurried ? kHurriedEveryMs : kEveryMs))
         return;
     m_judgedMs = hearing.nowMs;
     const auto isGone = [&topics](const auto& it) { return topics.find(it.key()) == nullptr; };
@@ -174,7 +192,8 @@ void SilenceJudge::judge(const Hearing& hearing, const session::TopicsSnapshot& 
         if (topic.error || topic.offline + topic.leaderSilent + topic.underMinIsr > 0)
             m_unwritableMs.insert(topic.name, hearing.nowMs);
         else
-            judgeTopic(hearing, topic.name, withPastEnds(*record, m_pastEnds.value(topic.name)));
+            judgeTopic(hearing, topic.name, withPastEnds(*record, m_pastEnds.value(topic.name)),
+                       leastSilenceMs(topic.name, wishes));
     }
 }
 

@@ -53,6 +53,17 @@ struct Watcher::Private {
         return groups != judgedGroups || std::abs(nowMs - groupsJudgedMs) >= kPauseMaxMs || !gaps.hasLooked();
     }
 
+    [[nodiscard]] QList<diagnosis::SilenceJudge::Wish> silenceWishes() const {
+        QList<diagnosis::SilenceJudge::Wish> wishes;
+        if (!alerts)
+            return wishes;
+        for (const alerts::WatchedRule& watched : alerts->rules()) {
+            if (watched.rule.kind == problems::Problem::Kind::Silent)
+                wishes.append({watched.rule.subscription(), watched.rule.forMs});
+        }
+        return wishes;
+    }
+
     /// These judges follow the timeline, so they run only when it has grown.
     void judgeTimeline(const Round& round) {
         const auto timeline = session->timeline();
@@ -68,7 +79,7 @@ struct Watcher::Private {
                 lossJudge.judge(hearing, *groups, *topics);
         }
         if (topics)
-            silenceJudge.judge(hearing, *topics);
+            silenceJudge.judge(hearing, *topics, silenceWishes());
         gaps.advance();
     }
 

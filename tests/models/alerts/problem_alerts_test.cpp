@@ -1,4 +1,5 @@
 // The rules for groups and topics, with the real judges.
+#include "models/alerts/rule_duration.h"
 #include "models/alerts/state_report.h"
 #include "tests/models/diagnosis/judged_cluster.h"
 #include "tests/support/test_registry.h"
@@ -22,7 +23,7 @@ class ProblemAlertsTest : public QObject {
 
     void restart() {
         m_monitor = std::make_unique<Monitor>(&m_cluster->session, m_database);
-        connect(watch::Watcher::of(&m_cluster->session), &watch::Watcher::judged, m_monitor.get(), &Monitor::evaluate);
+        m_cluster->watchWith(m_monitor.get());
         connect(m_monitor.get(), &Monitor::failed, this, [](const Error& error) { QFAIL(qPrintable(error.why)); });
         connect(m_monitor.get(), &Monitor::reported, this, [this](const Event& event) {
             m_reported.append(u"%1 %2 %3"_s.arg(nameOf(event.status), nameOf(event.rule.kind), event.subject));
@@ -229,6 +230,47 @@ private slots:
         reader().begin = reader().committed + 520;
         QCOMPARE(after(300), u"firing expired a");
         QVERIFY(lastEvent()[u"problem"][u"messagesArePartial"].toBool());
+    }
+
+    void aRuleHearsOfASilenceSoonerIfTheRateJustifiesIt() {
+        m_monitor->set(withDuration(defaultRule(Kind::Silent, u"a"_s), u"1min"_s).value());
+        reader().written = m_cluster->readers[u"healthy"_s].written = 0;
+        QCOMPARE(after(55), u"");
+        QCOMPARE(after(10), u"firing silent a");
+        QCOMPARE(m_cluster->records(), u"silent a");
+    }
+
+    void aGroupThatMayCommitRarelyIsNotAnnouncedAsStalled() {
+        m_cluster->readers[u"new"_s].speed = 0;
+        QCOMPARE(after(200), u"firing stalled new");
+        QCOMPARE(lastEvent()[u"title"].toString(), u"Firing: No commits (new) on payments");
+    }
+
+    void aDurationThatCannotBeKeptIsRefused() {
+        for (const Kind kind : {Kind::Stalled, Kind::Stopped, Kind::Behind, Kind::Rebalancing, Kind::Silent}) {
+            QVERIFY(!withDuration(defaultRule(kind), u"10s"_s));
+            QVERIFY(withDuration(defaultRule(kind), u"0"_s));
+        }
+        QCOMPARE(withDuration(defaultRule(Kind::Offline), u"10s"_s).value().forMs, 10'000);
+        for (const problems::KindSpec& spec : problems::allKinds())
+            QVERIFY(withDuration(defaultRule(spec.kind), typedDuration(spec.forMs)));
+    }
+
+    void aFiringRuleCountsFurtherLossesAndDeadLetters() {
+        m_monitor->set(defaultRule(Kind::DeadLetters));
+        reader().member = 0;
+        after(300);
+        const qint64 committed = reader().committed;
+        for (const int count : {20, 50}) {
+            reader().begin = committed + count;
+            m_cluster->checks.letters = {{.topic = u"healthy"_s, .count = {count, {}}}};
+            after(90);
+            for (const auto& id : {u"expired:*"_s, u"dead-letters:*"_s}) {
+                const WatchedRule rule = m_monitor->rules().value(id);
+                QVERIFY(rule.status() == Status::Firing);
+                QVERIFY2(rule.text().contains(u" %1 "_s.arg(count)), qPrintable(rule.text()));
+            }
+        }
     }
 
     void aSilentTopicAlertsOnceAcrossARestart() {

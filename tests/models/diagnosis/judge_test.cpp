@@ -43,6 +43,41 @@ private slots:
         QCOMPARE(titles.join(u", "), u"group stalled, group no longer stalled");
     }
 
+    void aStallBeforeTheFirstCommitMayBeARareCommit() {
+        JudgedCluster cluster;
+        auto& reader = cluster.readers[m_name] = {.written = 0, .speed = 0};
+        cluster.run(300);
+        reader.written = 10;
+        cluster.run(90);
+        QCOMPARE(cluster.records(), u"stalled a");
+        const auto row = [&cluster] {
+            return models::watch::Watcher::of(&cluster.session)->attention().problems.value(0);
+        };
+        QCOMPARE(sentenceOf(cluster.openProblem()), u"Group a is stalled, or commits only rarely.");
+        QCOMPARE(row().label, u"No commits");
+        QCOMPARE(row().sentence, u"a is stuck in a-0, or commits only rarely.");
+        cluster.run(900);
+        QCOMPARE(row().label, u"Stalled");
+        QCOMPARE(row().sentence, u"a is stuck in a-0.");
+    }
+
+    void aGroupThatCommitsRarelyIsNeverCalledStalled() {
+        for (const int apartSeconds : {120, 200, 300}) {
+            JudgedCluster cluster;
+            auto& reader = cluster.readers[m_name] = {.written = 0, .speed = 0};
+            cluster.run(300);
+            reader.written = 10;
+            QSet<QString> labels;
+            cluster.run(3600, [&](int seconds) {
+                reader.speed = seconds % apartSeconds == 100 ? 1000 : 0;
+                for (const Problem& problem : cluster.session.problems()->open())
+                    labels.insert(labelOf(problem));
+            });
+            QCOMPARE(labels, {u"No commits"_s});
+            QCOMPARE(cluster.records(), u"stalled a ended");
+        }
+    }
+
     void aCrashLoopStaysOneStall() {
         JudgedCluster cluster;
         auto& reader = cluster.readers[m_name];
@@ -131,6 +166,46 @@ private slots:
         cluster.run(3600);
         QCOMPARE(lost(), 0);
         QCOMPARE(cluster.records(), u"expired a ended, stopped a ended");
+    }
+
+    void aLossEndsSoonAfterTheGroupHasCaughtUp() {
+        JudgedCluster cluster;
+        auto& reader = cluster.readers[m_name];
+        const auto loss = [&] { return cluster.session.problems()->find(Problem::Kind::Expired, m_name); };
+        const auto loseMessages = [&] {
+            reader.member = 0;
+            cluster.run(200);
+            reader.begin = reader.committed + 520;
+            cluster.run(10);
+        };
+        cluster.run(60);
+        loseMessages();
+        QVERIFY(sentenceOf(*loss()).contains(u"no further loss since"));
+        cluster.run(300);
+        QVERIFY(loss() != nullptr);
+        reader.member = 2;
+        cluster.run(150);
+        QVERIFY(loss() == nullptr);
+        QCOMPARE(models::diagnosis::statusOf(cluster.session, cluster.session.groups()->groups.first()).name,
+                 u"keeping-up");
+
+        loseMessages(); // Catching up has not protected it, so it no longer counts.
+        reader.member = 3;
+        cluster.run(600);
+        QVERIFY(loss() != nullptr);
+    }
+
+    void aSlowConsumerThatContinuesAtTheEndHasOneLoss() {
+        JudgedCluster cluster;
+        auto& reader = cluster.readers[m_name] = {.written = 20, .speed = 10};
+        cluster.run(3600, [&reader](int seconds) {
+            if (seconds % 300 == 0)
+                reader.begin = std::max<qint64>(0, reader.end - 3600);
+            if (reader.begin > reader.committed)
+                reader.committed = reader.end;
+        });
+        QVERIFY(cluster.session.problems()->find(Problem::Kind::Expired, m_name) != nullptr);
+        QVERIFY(cluster.session.problems()->findEnded(Problem::Kind::Expired, m_name) == nullptr);
     }
 
     void aLossOutlivesTheCommitThatItPassed() {
@@ -225,6 +300,17 @@ private slots:
         cluster.run(200);
         QCOMPARE(cluster.records(), u"stalled a");
         QCOMPARE(cluster.openProblem().startMs, startMs);
+    }
+
+    void theUsualRateOfASilentTopicIsExact() {
+        for (int busySeconds = 330; busySeconds < 900; busySeconds += 35) {
+            JudgedCluster cluster;
+            auto& topic = cluster.readers[m_name] = {.written = 2};
+            cluster.run(busySeconds);
+            topic.written = 0;
+            cluster.run(340);
+            QCOMPARE(qRound(100 * cluster.openProblem().amount), 200);
+        }
     }
 
     void eightMinutesOfTrafficAreEnoughToBeMissed() {

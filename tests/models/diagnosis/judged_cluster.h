@@ -32,7 +32,14 @@ struct JudgedCluster {
 
     JudgedCluster() {
         models::session::SessionFiller::setState(session, models::session::SessionState::Connected);
-        new models::watch::Watcher(&session, {.clock = [this] { return nowMs; }, .checks = [this] { return checks; }});
+        watchWith(nullptr);
+    }
+
+    /// Replaces the watcher by one that also evaluates these alerts.
+    void watchWith(models::alerts::Monitor* alerts) {
+        delete models::watch::Watcher::of(&session);
+        new models::watch::Watcher(
+            &session, {.alerts = alerts, .clock = [this] { return nowMs; }, .checks = [this] { return checks; }});
     }
 
     /// Calls `before` with the seconds that have passed, ahead of each step.
