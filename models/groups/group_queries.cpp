@@ -3,6 +3,7 @@
 #include "models/client/admin_types.h"
 #include "models/diagnosis/diagnosis.h"
 #include "models/diagnosis/inquirer.h"
+#include "models/diagnosis/watched.h"
 #include "models/groups/group_table_model.h"
 #include "models/groups/one_look.h"
 #include "models/groups/protocol_tables.h"
@@ -29,9 +30,7 @@ PlainCell optionalCell(const QString& text) {
     return text.isEmpty() ? operations::nullCell() : PlainCell{text};
 }
 
-PlainCell statusCell(const session::Group& group, qint64 nowMs) {
-    const diagnosis::Finding finding{causeAtOneLook(group, nowMs)};
-    const auto status = diagnosis::statusOf(group, {.findings = {finding}}, nullptr);
+PlainCell statusCell(const diagnosis::GroupStatus& status) {
     using Level = diagnosis::GroupStatus::Level;
     if (status.level == Level::Unknown)
         return wordCell(status.label, status.name, CellState::Quiet);
@@ -59,7 +58,7 @@ QList<Column> groupColumns() {
             {u"status"_s, Text::tr("Status")}};
 }
 
-PlainRow groupRow(const session::Group& group, qint64 nowMs) {
+PlainRow groupRow(const session::Group& group, const QList<problems::Problem>& watched, qint64 nowMs) {
     // After an error, an empty list may only mean that it could not be read.
     const auto known = [&group](qsizetype count) { return countCell(group.error && count == 0 ? -1 : count); };
     const auto [type, protocol] = typeAndProtocol(group);
@@ -72,7 +71,7 @@ PlainRow groupRow(const session::Group& group, qint64 nowMs) {
              known(group.partitions.size()),
              operations::figureCell(group.lagFigure()),
              operations::figureCell(group.timeLagFigure(nowMs), operations::Unit::Milliseconds),
-             statusCell(group, nowMs)}};
+             statusCell(statusAtOneLook(group, watched, nowMs))}};
 }
 
 /// Says why a group's lag is not exact. Empty if there is nothing to explain.
@@ -113,12 +112,13 @@ Result<operations::Answer> listGroups(const operations::Arguments& arguments, op
     const auto seen = TRY(observer->observeGroups());
     operations::Section section{u"groups"_s, Text::tr("Groups"), {groupColumns()}, seen.groups->completeness};
     section.emptyText = Text::tr("No groups were found.");
+    const auto watched = diagnosis::watchedProblems(context, seen.brokers->clusterId, seen.takenMs);
     QStringList notes;
     bool anyLag = false;
     for (const auto& group : seen.groups->groups) {
         if (!wildcard.isEmpty() && !matchesGlob(wildcard, group.id))
             continue;
-        section.table.rows.append(groupRow(group, seen.takenMs));
+        section.table.rows.append(groupRow(group, watched, seen.takenMs));
         anyLag = anyLag || group.lag > 0;
         if (const QString note = lagNote(group); !note.isEmpty())
             notes.append(Text::tr("%1: %2").arg(group.id, note));
@@ -221,7 +221,8 @@ Result<operations::Answer> describeGroup(const operations::Arguments& arguments,
     const auto* group = seen.groups->find(id);
     if (group == nullptr)
         return whyMissing(id, seen.groups->completeness, context);
-    PlainTable summary{groupColumns(), {groupRow(*group, seen.takenMs)}};
+    const auto watched = diagnosis::watchedProblems(context, seen.brokers->clusterId, seen.takenMs);
+    PlainTable summary{groupColumns(), {groupRow(*group, watched, seen.takenMs)}};
     summary.columns << Column{u"assignor"_s, Text::tr("Assignor")} << Column{u"coordinator"_s, Text::tr("Coordinator")};
     summary.rows.first().cells << optionalCell(group->assignor)
                                << (group->coordinator < 0 ? operations::nullCell() : idCell(group->coordinator));

@@ -1,8 +1,11 @@
 #include "models/groups/one_look.h"
 
+#include "models/problems/problem.h"
+
 namespace models::groups {
 
 using diagnosis::Cause;
+using problems::Problem;
 
 namespace {
 
@@ -20,6 +23,27 @@ bool isLeftWithoutConsumer(const session::Group& group, qint64 nowMs) {
     return group.isIdle() && group.hasProtocol && group.timeLagFigure(nowMs).value >= kRestartAndCommitMs;
 }
 
+/// As in the window, a problem of the group's progress comes before its losses.
+std::optional<Problem> recordOf(const QString& group, const QList<Problem>& watched) {
+    std::optional<Problem> found;
+    for (const Problem& each : watched) {
+        if (each.subject == group && (each.isOfProgress() || (each.kind == Problem::Kind::Expired && !found)))
+            found = each;
+    }
+    return found;
+}
+
+/// Whether the group has left the problem behind since its record was saved.
+bool looksFine(const session::Group& group, const Problem& problem, qint64 nowMs) {
+    // A group that is only beginning to fall behind, or that keeps rebalancing, may still read promptly.
+    const bool isStandstill = problem.kind == Problem::Kind::Stalled || problem.kind == Problem::Kind::Stopped;
+    return problem.kind != Problem::Kind::Rebalancing &&
+           std::ranges::all_of(group.partitions, [&](const session::GroupPartition& each) {
+               return each.lag == 0 || (isStandstill && !each.memberId.isEmpty() && isReadPromptly(each, nowMs)) ||
+                      !problem.partitions.contains(each.partition);
+           });
+}
+
 } // namespace
 
 Cause causeAtOneLook(const session::Group& group, qint64 nowMs) {
@@ -31,6 +55,15 @@ Cause causeAtOneLook(const session::Group& group, qint64 nowMs) {
         return Cause::NoMembers;
     const auto keepsUp = [nowMs](const auto& each) { return each.lag == 0 || isReadPromptly(each, nowMs); };
     return !group.members.isEmpty() && std::ranges::all_of(group.partitions, keepsUp) ? Cause::None : Cause::Unknown;
+}
+
+diagnosis::GroupStatus statusAtOneLook(const session::Group& group, const QList<Problem>& watched, qint64 nowMs) {
+    const diagnosis::Diagnosis look{.findings = {{causeAtOneLook(group, nowMs)}}, .takenMs = nowMs};
+    auto problem = recordOf(group.id, watched);
+    if (problem && problem->isOfProgress() && !group.error && !isAlarming(look.cause()) &&
+        looksFine(group, *problem, nowMs))
+        problem->recoveringSinceMs = nowMs;
+    return diagnosis::statusOf(group, look, problem ? &*problem : nullptr);
 }
 
 } // namespace models::groups

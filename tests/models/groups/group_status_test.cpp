@@ -1,4 +1,5 @@
 #include "models/diagnosis/group_status.h"
+#include "models/diagnosis/watched.h"
 #include "models/groups/group_table_model.h"
 #include "models/groups/one_look.h"
 #include "models/problems/problem.h"
@@ -83,6 +84,44 @@ private slots:
         QCOMPARE(causeWithAge(4000), Cause::None);
         m_group.partitions[1].unreadAtLeast = true;
         QCOMPARE(models::groups::causeAtOneLook(m_group, kNowMs), Cause::Unknown);
+    }
+
+    void oneLookKnowsWhatAWatcherHasRecorded() {
+        constexpr qint64 kNowMs = 1'800'000'000'000;
+        m_group.id = u"billing"_s;
+        m_group.members.resize(1);
+        m_group.partitions.resize(1);
+        auto& partition = m_group.partitions.first();
+        partition.memberId = u"member"_s;
+        partition.committed = 10;
+        partition.lag = m_group.lag;
+        partition.unreadSinceMs = kNowMs - 600'000;
+        const auto labelWith = [this](const QList<Problem>& watched) {
+            return models::groups::statusAtOneLook(m_group, watched, kNowMs).label;
+        };
+        const Problem stall{.kind = Problem::Kind::Stalled, .subject = m_group.id, .partitions = {partition.partition}};
+        const Problem loss{.kind = Problem::Kind::Expired, .subject = m_group.id};
+        QCOMPARE(labelWith({{.kind = Problem::Kind::Stalled, .subject = u"other"_s}}), u"not known yet");
+        QCOMPARE(labelWith({loss}), u"expired unread");
+        QCOMPARE(labelWith({loss, stall}), u"stalled");
+        QCOMPARE(labelWith({stall, loss}), u"stalled");
+        partition.unreadSinceMs = kNowMs - 2000;
+        QCOMPARE(labelWith({stall}), u"recovering");
+    }
+
+    void aBriefDiagnosisKnowsWhatAWatcherHasRecorded() {
+        const models::client::TopicPartition partition{u"orders"_s, 0};
+        const QList<Problem> watched{
+            {.kind = Problem::Kind::Expired, .subject = u"a"_s, .amount = 7, .partitions = {partition}},
+            {.kind = Problem::Kind::Behind, .subject = u"a"_s, .cause = u"surge"_s, .partitions = {partition}}};
+        for (const Cause seen : {Cause::Unknown, Cause::None}) {
+            models::diagnosis::Diagnosis diagnosis{
+                .group = u"a"_s, .findings = {{.cause = seen}}, .partitions = {{partition, seen}}};
+            models::diagnosis::addWatchedProblems(diagnosis, watched);
+            QCOMPARE(diagnosis.cause(), Cause::Expired);
+            QCOMPARE(diagnosis.progress().cause, seen == Cause::Unknown ? Cause::Surge : seen);
+            QCOMPARE(diagnosis.partitions.first().cause, diagnosis.progress().cause);
+        }
     }
 
     void agesOfMessages() {

@@ -1,5 +1,6 @@
 // When a problem ends, and what survives a restart.
 #include "models/problems/problem_log.h"
+#include "models/problems/watched_problems.h"
 #include "models/series/history.h"
 #include "tests/support/test_registry.h"
 
@@ -180,6 +181,30 @@ private slots:
         QTRY_VERIFY(!log.isReading());
         QCOMPARE(log.open().first().startMs, kStartMs);
         QCOMPARE(log.kindSinceMs(log.open().first()), stoppedMs);
+    }
+
+    void commandsReadTheProblemsOfAWatcherThatHasNotLongStopped() {
+        const QTemporaryDir folder;
+        const auto history = models::series::History::open(folder.filePath(u"history.db"_s)).value();
+        QVERIFY(history->claim(u"dev"_s, u"id"_s).result());
+        ProblemLog log;
+        log.attach(history, u"dev"_s);
+        QTRY_VERIFY(!log.isReading());
+        log.report(m_stalled, m_nowMs);
+        const auto count = [&](const QString& key, const QString& clusterId) {
+            return models::problems::readWatchedProblems(*history, key, clusterId, m_nowMs).size();
+        };
+        QCOMPARE(count(u"dev"_s, u"id"_s), 1);
+        QCOMPARE(count(u"dev"_s, u"another"_s), 0);
+        QCOMPARE(count(u"prod"_s, u"id"_s), 0);
+        m_nowMs += 480'000;
+        QCOMPARE(count(u"dev"_s, u"id"_s), 0);
+        models::series::PiecesByKey measured;
+        measured[{}].append({kStartMs, m_nowMs - 30'000, 10});
+        QVERIFY(history->append(u"dev"_s, measured).result());
+        QCOMPARE(count(u"dev"_s, u"id"_s), 1);
+        m_nowMs += 480'000;
+        QCOMPARE(count(u"dev"_s, u"id"_s), 0);
     }
 
     void aRecoveryOutlivesARestart() {
