@@ -11,5 +11,5 @@ samsa_qt_library(models_activity
     past_jobs.cpp past_of_watch.cpp point_source.cpp reconstructor.cpp undated_offsets.cpp
     incident_period.cpp incident_report.cpp reading_holes.cpp
   LINKS models_base models_client models_diagnosis models_series models_operations models_past models_problems models_report models_timeline Qt6::Core
-  PRIVATE_LINKS models_inventory models_session models_store)
+  PRIVATE_LINKS models_changes models_inventory models_session models_store)
 samsa_warm(models_activity)

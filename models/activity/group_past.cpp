@@ -2,6 +2,7 @@
 
 #include "models/activity/group_replay.h"
 #include "models/activity/text.h"
+#include "models/past/arrivals.h"
 
 #include <algorithm>
 
@@ -66,7 +67,11 @@ struct Levels {
 
 Levels levelsAt(const QList<PartitionPast>& partitions, qint64 timeMs, qint64 stepMs, const Reconstruction& written) {
     const Doubt* doubt = doubtAt(written.doubts, timeMs);
+    // A doubt about the arrivals of a step may concern only its other boundary.
+    if (doubt != nullptr && (doubt->reason == past::whyUnconfirmed() || doubt->reason == past::whyMisdated()))
+        doubt = nullptr;
     Levels levels{0, 0, doubt != nullptr ? doubt->reason : QString()};
+    qint64 expired = 0;
     bool hasCommit = false;
     for (const PartitionPast& partition : partitions) {
         const past::Commit* commit = partition.commitAt(timeMs);
@@ -83,8 +88,17 @@ Levels levelsAt(const QList<PartitionPast>& partitions, qint64 timeMs, qint64 st
                                                : Text::tr("the messages' timestamps do not tell when they arrived")};
         const auto behindMs = partition.behindMsAt(timeMs, stepMs);
         hasCommit = true;
+        expired += partition.mayHaveExpiredAt(timeMs);
+        if (levels.reason.isEmpty() && partition.isUnconfirmedAt(timeMs))
+            levels.reason = past::whyUnconfirmed();
         levels.lag += *lag;
         levels.behindMs = behindMs && levels.behindMs >= 0 ? std::max(levels.behindMs, *behindMs) : -1;
+    }
+    if (expired > 0) {
+        constexpr qint64 kNegligibleShares = 10;
+        levels.reason = Text::tr("unread messages may have been deleted by then");
+        if (expired * kNegligibleShares > levels.lag)
+            return {.reason = levels.reason};
     }
     return hasCommit ? levels : Levels{.reason = Text::tr("the group had no committed offsets")};
 }
@@ -329,6 +343,7 @@ void addQuestions(const GroupEvidence& evidence, OpenQuestions& questions) {
         for (const PartitionEvidence& each : evidenceIn(span, evidence)) {
             const client::TopicPartition partition{each.log.topic, each.partition};
             auto [timesMs, offsets] = pauseQuestions(each, period.fromMs, std::min(period.toMs, span.toMs));
+            timesMs += past::datingTimes(each.log, each.partition, evidence.group);
             for (int doubling = beginsBehind(each, period.fromMs) ? 0 : kDoublingsMax; doubling < kDoublingsMax;)
                 timesMs.append(period.fromMs - (period.stepMs << doubling++));
             if (!timesMs.isEmpty())
@@ -339,7 +354,11 @@ void addQuestions(const GroupEvidence& evidence, OpenQuestions& questions) {
 }
 
 GroupPast replayGroup(const GroupEvidence& evidence, const QList<client::TopicPartition>& partitions, qint64 readings) {
-    GroupPastBuilder builder(evidence);
+    past::TopicLogs topics = evidence.topics;
+    for (past::TopicLog& log : topics)
+        past::noteArrivals(log, {.watched = evidence.watched, .readers = {evidence.group}});
+    const GroupEvidence dated{evidence.group, topics, evidence.period, evidence.watched, evidence.watchedEdgesMs};
+    GroupPastBuilder builder(dated);
     builder.addWritten(partitions);
     for (const past::GroupSpan& span : evidence.group.spans)
         builder.addSpan(span, evidence.period.fromMs - kLeadInMs, readings);

@@ -142,8 +142,9 @@ Result<operations::Answer> groupTimeline(const operations::Arguments& arguments,
     const past::Period period = TRY(periodOf(arguments, 6 * series::kHourMs, QDateTime::currentMSecsSinceEpoch()));
     past::Budget budget = budgetOf(arguments, past::Budget::ofGroup());
     auto* reconstructor = TRY(context.backend<Reconstructor>());
-    GroupPast past =
-        TRY(reconstructor->readGroup({.group = group, .period = period, .onsetWithinMs = kWeekMs}, budget));
+    const auto timeline = reconstructor->readWatchedTimeline(context.cluster().key);
+    GroupPast past = TRY(reconstructor->readGroup(
+        {.group = group, .period = period, .onsetWithinMs = kWeekMs, .watched = timeline}, budget));
 
     const QList<SeriesKey> keys{{Quantity::Lag, Scope::Group, group},
                                 {Quantity::MessagesPerSecond, Scope::Group, group},

@@ -1,6 +1,6 @@
 #include "models/activity/misdated_times.h"
 
-#include "models/activity/text.h"
+#include "models/past/arrivals.h"
 #include "models/series/reconstruction.h"
 
 #include <algorithm>
@@ -40,56 +40,21 @@ std::optional<Piece> misdatedBreak(Piece pause, const Pieces& stamped, const Pie
     return pause;
 }
 
-/// The topic's newest timestamp, if messages were seen to arrive well after it.
-std::optional<qint64> outdatedTimestampMs(const past::TopicLog& log, const Pieces& watched) {
-    constexpr qint64 kClocksApartMs = 60'000, kPollsApartMaxMs = 30'000;
-    qint64 newestMs = -1;
-    for (qsizetype number = 0; number < log.partitions.size(); ++number) {
-        const past::PartitionFacts& facts = log.facts.partitions[number];
-        const qint64 lastMs = log.partitions[number].lastMessageMs;
-        if (lastMs < 0 && (facts.error || facts.end > 0))
-            return std::nullopt;
-        newestMs = std::max(newestMs, lastMs);
-    }
-    const auto arrivedLater = [&](const Piece& piece) {
-        const bool isInLog = std::min(piece.endMs, piece.startMs + kPollsApartMaxMs) <= log.facts.readMs;
-        return piece.amount > 0 && piece.startMs > newestMs + kClocksApartMs && isInLog;
-    };
-    return newestMs >= 0 && std::ranges::any_of(watched, arrivedLater) ? std::optional(newestMs) : std::nullopt;
-}
-
 } // namespace
 
-QString whyMisdated() {
-    return Text::tr("some messages arrived at other times than their timestamps say");
-}
-
-Pieces misdatedTimes(const Pieces& stamped, const Pieces& watched, const past::TopicLog* log) {
-    Pieces times, told;
-    for (const Piece& piece : watched) {
-        const bool isBreak = piece.source == Source::Unwatched;
-        const auto misdated = isBreak ? misdatedBreak(piece, stamped, watched) : std::nullopt;
-        if (misdated)
-            times.append(*misdated);
-        if (misdated || !isBreak || piece.amount == 0)
-            told.append(piece);
-    }
-    if (const auto newestMs = log != nullptr ? outdatedTimestampMs(*log, watched) : std::nullopt) {
-        Pieces empty;
-        for (const Piece& step : stamped)
-            if (step.amount == 0 && step.endMs > *newestMs)
-                empty.append({step.startMs, step.endMs, 0, Source::Unwatched});
-        times += series::partsOutside(empty, told);
-        std::ranges::sort(times, {}, &Piece::startMs);
-    }
+Pieces misdatedTimes(const Pieces& stamped, const Pieces& watched) {
+    Pieces times;
+    for (const Piece& piece : watched)
+        if (piece.source == Source::Unwatched)
+            if (const auto misdated = misdatedBreak(piece, stamped, watched))
+                times.append(*misdated);
     return times;
 }
 
-series::Reconstruction withoutMisdated(series::Reconstruction written, const Pieces& watched,
-                                       const past::TopicLog* log) {
-    for (const Piece& time : misdatedTimes(written.pieces, watched, log)) {
+series::Reconstruction withoutMisdated(series::Reconstruction written, const Pieces& watched) {
+    for (const Piece& time : misdatedTimes(written.pieces, watched)) {
         const bool isUnknown = time.source == Source::Unwatched;
-        const series::Doubt doubt{time.startMs, time.endMs, isUnknown, whyMisdated()};
+        const series::Doubt doubt{time.startMs, time.endMs, isUnknown, past::whyMisdated()};
         written = series::replaced(written, time.startMs, time.endMs, {isUnknown ? Pieces() : Pieces{time}, {doubt}});
     }
     return written;

@@ -1,5 +1,6 @@
 #include "models/activity/partition_past.h"
 
+#include "models/past/arrivals.h"
 #include "models/past/member_changes.h"
 
 #include <QVarLengthArray>
@@ -160,18 +161,46 @@ const past::Commit* PartitionPast::commitAt(qint64 timeMs) const {
 std::optional<qint64> PartitionPast::lagAt(qint64 timeMs) const {
     constexpr qint64 kClocksApartMs = 2 * series::kMinuteMs;
     const past::Commit* commit = commitAt(timeMs);
-    const auto end = past::endAt(*m_log, m_partition, timeMs);
-    if (commit == nullptr || commit->offset < 0 || !end)
+    const auto dated = past::datedEndAt(*m_log, m_partition, timeMs);
+    if (commit == nullptr || commit->offset < 0 || !dated)
         return std::nullopt;
-    if (*end > commit->offset && timeMs < m_log->facts.readMs && isUndatedEnd(m_undated, *end))
+    const qint64 end = dated->offset;
+    const bool isWitnessed = timeMs >= m_log->facts.readMs || past::witnessedEndAt(*m_log, m_partition, timeMs) >= end;
+    if (end > commit->offset && !isWitnessed &&
+        (dated->dating == past::Dating::Contradicted || isUndatedEnd(m_undated, end) ||
+         (dated->dating == past::Dating::Unconfirmed && readsWithoutWrites(timeMs))))
         return std::nullopt;
     // A group cannot have read what was written much later. The timestamps are wrong, or the topic was recreated.
     const auto later = std::ranges::lower_bound(m_ends.points, timeMs + kClocksApartMs, {}, &Trail::Point::timeMs);
     const qint64 present = m_log->facts.partitions.value(m_partition).end;
-    if (commit->offset > (later == m_ends.points.end() ? std::max(*end, present) : later->offset) &&
+    if (commit->offset > (later == m_ends.points.end() ? std::max(end, present) : later->offset) &&
         timeMs + kClocksApartMs < m_log->facts.readMs)
         return std::nullopt;
-    return std::max<qint64>(0, *end - commit->offset);
+    return std::max<qint64>(0, end - commit->offset);
+}
+
+bool PartitionPast::readsWithoutWrites(qint64 timeMs) const {
+    const auto next = std::ranges::upper_bound(m_ends.points, timeMs, {}, &Trail::Point::timeMs);
+    const bool isStill = next != m_ends.points.begin() && next != m_ends.points.end() &&
+                         std::prev(next)->offset == next->offset &&
+                         next->timeMs - std::prev(next)->timeMs > 2 * kCommitPauseMinMs;
+    return isStill && commitAt(timeMs) != commitAt(timeMs + kCommitPauseMinMs);
+}
+
+qint64 PartitionPast::mayHaveExpiredAt(qint64 timeMs) const {
+    const qint64 lag = lagAt(timeMs).value_or(0);
+    if (lag == 0)
+        return 0;
+    const qint64 committed = commitAt(timeMs)->offset, soonMs = timeMs + kCommitPauseMinMs;
+    const auto isNear = [=](const auto& step) { return step.first < soonMs && timeMs < step.second; };
+    if (commitAt(soonMs)->offset >= committed + lag && std::ranges::none_of(m_doubtfulSteps, isNear))
+        return 0;
+    return std::clamp<qint64>(past::latestBeginAt(*m_log, m_partition, timeMs) - committed, 0, lag);
+}
+
+bool PartitionPast::isUnconfirmedAt(qint64 timeMs) const {
+    const auto dated = past::datedEndAt(*m_log, m_partition, timeMs);
+    return dated && dated->dating != past::Dating::Trusted;
 }
 
 std::optional<qint64> PartitionPast::behindMsAt(qint64 timeMs, qint64 stepMs) const {

@@ -22,6 +22,10 @@ public:
     [[nodiscard]] const past::Commit* commitAt(qint64 timeMs) const;
     /// It is empty unless the commit and the end are known and fit each other.
     [[nodiscard]] std::optional<qint64> lagAt(qint64 timeMs) const;
+    /// How many messages of that lag may already have been deleted.
+    [[nodiscard]] qint64 mayHaveExpiredAt(qint64 timeMs) const;
+    /// Whether that lag rests on timestamps that nothing confirms.
+    [[nodiscard]] bool isUnconfirmedAt(qint64 timeMs) const;
     /// The age of the oldest unread message. It is empty unless ends are known around that message's time, a step or
     /// a part of its age apart.
     [[nodiscard]] std::optional<qint64> behindMsAt(qint64 timeMs, qint64 stepMs) const;
@@ -45,6 +49,9 @@ public:
     [[nodiscard]] std::optional<qint64> fellBehindMs(qint64 aroundMs) const;
 
 private:
+    /// Whether the group was advancing at that time, although the timestamps say that nothing had come for a while.
+    [[nodiscard]] bool readsWithoutWrites(qint64 timeMs) const;
+
     const past::TopicLog* m_log;
     int m_partition;
     QList<past::Commit> m_commits;

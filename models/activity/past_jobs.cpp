@@ -1,6 +1,7 @@
 #include "models/activity/past_jobs.h"
 
 #include "models/activity/misdated_times.h"
+#include "models/past/arrivals.h"
 #include "models/problems/problem_log.h"
 #include "models/timeline/last_break.h"
 
@@ -102,13 +103,14 @@ bool wasWatchedThroughout(const problems::Problem& problem, const Pieces& watche
     return !problem.isOpen() && gapsIn(watched, {problem.startMs, problem.endMs, kMinuteMs}, watchedSinceMs).isEmpty();
 }
 
-Result<TopicActivity> readActivity(PastJob& job, const QString& topic) {
-    QList<qint64> timesMs = job.period.boundaries();
-    timesMs += job.period.shifted(-kWeekMs).boundaries();
-    const past::TopicLog log = TRY(job.reconstructor->readTopics({topic}, timesMs, job.budget)).value(topic);
-    if (log.error)
-        return std::unexpected(*log.error);
-    return activityOf(log, job.period, watchedPieces(job, {topicKey(topic)}).value(topicKey(topic)));
+Result<TopicActivity> readActivity(PastJob& job, const QString& topic, const QStringList& readers) {
+    return job.reconstructor->readActivity({.topic = topic,
+                                            .period = job.period,
+                                            .written = watchedPieces(job, {topicKey(topic)}).value(topicKey(topic)),
+                                            .watched = job.watched,
+                                            .readers = [&readers] { return readers; },
+                                            .watchedSinceMs = job.resumedMs},
+                                           job.budget);
 }
 
 Result<QList<Filling>> readTopicGaps(PastJob& job, const QStringList& topics) {
@@ -131,6 +133,7 @@ Result<QList<Filling>> readTopicGaps(PastJob& job, const QStringList& topics) {
     past::TopicLogs logs = TRY(job.reconstructor->readTopics(gaps.keys(), timesMs, job.budget));
     for (past::TopicLog& log : logs) {
         past::noteEarlierTopic(log, watched.value(topicKey(log.topic)));
+        past::noteArrivals(log, {job.watched.get(), watched.value(topicKey(log.topic))});
         job.mayKnowMoreLater = job.mayKnowMoreLater || past::mayKnowMoreLater(log);
     }
     QList<Filling> fillings;
@@ -138,7 +141,7 @@ Result<QList<Filling>> readTopicGaps(PastJob& job, const QStringList& topics) {
         for (const past::Period& gap : gaps.value(log.topic)) {
             const series::SeriesKey key = topicKey(log.topic);
             const series::Reconstruction written = past::writtenIn(logs, past::partitionsOf(log), gap);
-            fillings.append({key, gap.fromMs, gap.toMs, withoutMisdated(written, watched.value(key), &log)});
+            fillings.append({key, gap.fromMs, gap.toMs, withoutMisdated(written, watched.value(key))});
         }
     return fillings;
 }

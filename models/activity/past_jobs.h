@@ -42,7 +42,7 @@ QList<past::Period> gapsIn(const series::Pieces& watched, const past::Period& pe
 /// Whether a reconstructed problem began and ended while Samsa watched. The judge of the present then knew better.
 bool wasWatchedThroughout(const problems::Problem& problem, const series::Pieces& watched, qint64 watchedSinceMs);
 
-Result<TopicActivity> readActivity(PastJob& job, const QString& topic);
+Result<TopicActivity> readActivity(PastJob& job, const QString& topic, const QStringList& readers);
 Result<QList<Filling>> readTopicGaps(PastJob& job, const QStringList& topics);
 /// The same for the cluster's traffic, which is the sum of these topics.
 Result<QList<Filling>> readTrafficGaps(PastJob& job, const QStringList& topics);

@@ -147,6 +147,8 @@ struct PastRequest::Private {
     [[nodiscard]] bool isActivityDue() const {
         if (view != View::Topic || !retry.hasExpired())
             return false;
+        if (!hasActivityReaders && !groups.isEmpty()) // Their commits may date the messages.
+            return true;
         const qint64 movedMs = std::abs(period.toMs - activityPeriod.toMs);
         const qint64 usualMs = std::clamp<qint64>(period.stepMs / 4, 5000, 30'000);
         const bool isLive = activityPeriod.stepMs > 0 && period.toMs >= session->timeline()->nowMs - usualMs &&
@@ -243,8 +245,10 @@ struct PastRequest::Private {
         PastJob started = jobFor({topicKey(topics.first())}, 0);
         started.period.toMs = std::min(period.toMs, QDateTime::currentMSecsSinceEpoch());
         run(
-            started, [topic = topics.first()](PastJob& job) { return readActivity(job, topic); },
-            [this, wanted = period, before = budget.spent](const PastJob&, const Result<TopicActivity>& read) {
+            started,
+            [topic = topics.first(), readers = groups](PastJob& job) { return readActivity(job, topic, readers); },
+            [this, wanted = period, hadReaders = !groups.isEmpty(),
+             before = budget.spent](const PastJob&, const Result<TopicActivity>& read) {
                 if (!read && !budget.hasRunOut) {
                     error = read.error();
                     retry.setRemainingTime(kRetryAfter);
@@ -252,6 +256,7 @@ struct PastRequest::Private {
                 }
                 refreshRequests = activityPeriod.stepMs > 0 ? budget.spent.requests - before.requests : 0;
                 activityPeriod = wanted;
+                hasActivityReaders = hadReaders;
                 activityAge.start();
                 if (read)
                     activity = std::make_shared<const TopicActivity>(*read);
@@ -384,6 +389,7 @@ struct PastRequest::Private {
     PastHandover handover;
     std::shared_ptr<const TopicActivity> activity;
     past::Period activityPeriod; ///< What was wanted when `activity` was read.
+    bool hasActivityReaders = false;
     QElapsedTimer activityAge;
     qint64 refreshRequests = 0; ///< What it cost to bring it up to date the last time.
 };

@@ -2,6 +2,7 @@
 
 #include "models/activity/misdated_times.h"
 #include "models/activity/text.h"
+#include "models/past/arrivals.h"
 #include "models/series/reconstruction.h"
 
 #include <algorithm>
@@ -18,6 +19,12 @@ series::Pieces withoutBreaks(std::span<const series::Piece> pieces) {
     return watched;
 }
 
+/// A poll does not tell on which side of a boundary its messages came, but timestamps and commits do.
+bool differsByPolling(double watched, double reconstructed, qint64 stepMs) {
+    constexpr double kPollsMs = 4000, kChanceMessages = 2;
+    return std::abs(watched - reconstructed) <= kChanceMessages + watched * kPollsMs / static_cast<double>(stepMs);
+}
+
 /// A watched level is a mean, so the true one may lie anywhere between those of its neighbours.
 bool contradicts(const series::Pieces& watched, const series::Piece& piece, qint64 level) {
     const series::Pieces around = withoutBreaks(series::overlapping(watched, piece.startMs - 1, piece.endMs + 1));
@@ -29,17 +36,20 @@ bool contradicts(const series::Pieces& watched, const series::Piece& piece, qint
 } // namespace
 
 PointValue PointSource::amountIn(qint64 fromMs, qint64 toMs) const {
-    if (const series::Total seen = series::totalOf(watched, fromMs, toMs); seen.isExact)
-        return {std::llround(seen.amount), Knowledge::Watched};
-
     const series::Total total = series::totalOf(past.pieces, fromMs, toMs);
+    const auto doubt = std::ranges::upper_bound(past.doubts, fromMs, {}, &series::Doubt::toMs);
+    QString reason = doubt != past.doubts.end() && doubt->fromMs < toMs ? doubt->reason : QString();
+    if (const series::Total seen = series::totalOf(watched, fromMs, toMs); seen.isExact) {
+        const bool isSharper =
+            total.isExact && reason.isEmpty() && differsByPolling(seen.amount, total.amount, toMs - fromMs);
+        return {std::llround(isSharper ? total.amount : seen.amount), Knowledge::Watched};
+    }
+
     const double seenAtLeast =
         series::totalOf(withoutBreaks(series::overlapping(watched, fromMs, toMs)), fromMs, toMs).amount;
     if (total.isExact && isFarMore(seenAtLeast, total.amount))
-        return {std::llround(seenAtLeast), Knowledge::Watched, whyMisdated()};
+        return {std::llround(seenAtLeast), Knowledge::Watched, past::whyMisdated()};
 
-    const auto doubt = std::ranges::upper_bound(past.doubts, fromMs, {}, &series::Doubt::toMs);
-    QString reason = doubt != past.doubts.end() && doubt->fromMs < toMs ? doubt->reason : QString();
     if (reason.isEmpty() && !total.isExact)
         reason = Text::tr("only a part of the step is known");
     const bool isKnown = total.isExact || total.amount >= 1;
@@ -55,7 +65,8 @@ PointValue PointSource::levelAt(qint64 timeMs, qint64 reconstructed) const {
     const bool wasWatched = !seen.empty() && seen.front().source == series::Source::Watched;
     // Old timestamps and expired messages make the reconstructed lag too high.
     if (wasWatched && (!reason.isEmpty() || contradicts(watched, seen.front(), reconstructed)))
-        return {std::llround(seen.front().value()), Knowledge::Watched};
+        return {std::llround(seen.front().value()), Knowledge::Watched,
+                Text::tr("the lag is that of the nearest polls")};
     return {reconstructed, reconstructed < 0 ? Knowledge::Unknown : Knowledge::Reconstructed, reason};
 }
 

@@ -1,10 +1,12 @@
 #include "models/activity/reconstructor.h"
 
 #include "models/activity/earlier_traffic.h"
+#include "models/past/arrivals.h"
 #include "models/past/group_span.h"
 #include "models/past/saved_past.h"
 #include "models/problems/problem_store.h"
 #include "models/series/history.h"
+#include "models/timeline/timeline_store.h"
 
 #include <QCache>
 #include <QDateTime>
@@ -105,6 +107,22 @@ past::Period periodForAll(const QList<GroupUnderway>& groups, qint64 fromMs, qin
     return past::Period::rounded(fromMs, toMs, static_cast<int>(steps));
 }
 
+/// Whether a witness is missing for an end of the period.
+bool hasDoubtfulEnd(const past::TopicLog& log, const past::Period& period) {
+    for (const qint64 timeMs : period.boundaries())
+        for (int partition = 0; partition < log.partitions.size(); ++partition)
+            if (const auto end = past::datedEndAt(log, partition, timeMs); end && end->dating != past::Dating::Trusted)
+                return true;
+    return false;
+}
+
+/// The commits of a topic's reader, and the time for which they were asked.
+struct ReaderLog {
+    past::GroupLog log = {};
+    qint64 fromMs = 0;
+    qint64 toMs = 0;
+};
+
 } // namespace
 
 struct Reconstructor::Private {
@@ -200,6 +218,48 @@ struct Reconstructor::Private {
         TRY(readEnds({reading}, period, watched, budget));
         return replayGroup({reading.log, logsOf(reading.topics), period, watched, reading.watchedEdgesMs},
                            reading.partitions);
+    }
+
+    /// The commits of a few of a topic's readers, as far as a part of the budget reaches. They are only an extra, so
+    /// what could not be read is no failure, and is not asked for again.
+    QList<past::GroupLog> readReaders(const QStringList& names, qint64 fromMs, qint64 toMs, past::Budget& budget) {
+        constexpr qsizetype kReadersMax = 3;
+        constexpr qint64 kShares = 6;
+        const QStringList chosen = names.mid(0, kReadersMax);
+        readers.removeIf([&chosen](const auto& it) { return !chosen.contains(it.key()); });
+        QList<past::GroupLog> logs;
+        for (const QString& name : chosen) {
+            ReaderLog& reader = readers[name];
+            if (reader.toMs < toMs || reader.fromMs > fromMs) {
+                reader = {reader.toMs == 0 ? loadGroup(name) : reader.log, fromMs, toMs};
+                past::Budget own{{budget.left().requests / kShares, budget.left().bytes / kShares}};
+                std::ignore = groups->read(reader.log, fromMs, toMs, own);
+                budget.spent = {budget.spent.requests + own.spent.requests, budget.spent.bytes + own.spent.bytes};
+            }
+            logs.append(reader.log);
+        }
+        return logs;
+    }
+
+    /// The topic's log with its arrivals.
+    Result<past::TopicLog> readDated(const TopicQuestion& question, past::Budget& budget) {
+        const QString& topic = question.topic;
+        TRY(past::lookUpEnds(*offsets, topics, {topic}, activityTimes(question.period), budget));
+        past::Witnesses witnesses{question.watched.get(), question.written};
+        past::TopicLog log = topics.value(topic);
+        past::noteArrivals(log, witnesses);
+        if (!question.readers || !hasDoubtfulEnd(log, question.period))
+            return log;
+        const qint64 toMs = question.watchedSinceMs > 0 ? question.watchedSinceMs : log.facts.readMs;
+        witnesses.readers = readReaders(question.readers(), question.period.fromMs, toMs, budget);
+        QHash<client::TopicPartition, QList<qint64>> timesMs;
+        for (const past::GroupLog& reader : std::as_const(witnesses.readers))
+            for (const auto& partition : past::partitionsOf(log))
+                timesMs[partition] += past::datingTimes(log, partition.partition, reader);
+        TRY(past::lookUpEnds(*offsets, topics, timesMs, budget));
+        log = topics.value(topic);
+        past::noteArrivals(log, witnesses);
+        return log;
     }
 
     /// Returns the logs in the order of the groups. Those that had anything to tell are saved.
@@ -316,6 +376,7 @@ struct Reconstructor::Private {
     past::TopicLogs topics;
     QSet<QString> savedTopics;
     qint64 requestsUnsaved = 0;
+    QHash<QString, ReaderLog> readers;                      ///< Those of the topic whose activity was read last.
     past::GroupLog lastGroup;                               ///< It saves requests where nothing is kept on disk.
     QCache<QString, past::GroupLog> followed{kFollowedMax}; ///< For readMembers(). They change too often to be saved.
 };
@@ -343,6 +404,19 @@ Result<past::TopicLogs> Reconstructor::readTopics(const QStringList& topics, con
     m_private->saveTopics(topics, budget.spent.requests - requestsBefore);
     TRY(found);
     return m_private->logsOf(topics);
+}
+
+Result<TopicActivity> Reconstructor::readActivity(const TopicQuestion& question, past::Budget& budget) {
+    const std::lock_guard lock(m_private->mutex);
+    TRY(m_private->prepare(budget));
+    TRY(m_private->describe({question.topic}, question.period.toMs, budget));
+    const qint64 requestsBefore = budget.spent.requests;
+    const auto log = m_private->readDated(question, budget);
+    m_private->saveTopics({question.topic}, budget.spent.requests - requestsBefore);
+    TRY(log);
+    if (log->error)
+        return std::unexpected(*log->error);
+    return activityOf(*log, question.period, question.written);
 }
 
 Result<GroupPast> Reconstructor::readGroup(const GroupQuestion& question, past::Budget& budget) {
@@ -399,6 +473,15 @@ series::PiecesByKey Reconstructor::readWatched(const QString& cluster, const QLi
         return {};
     const auto kept = m_private->history->read(cluster, keys, fromMs, toMs, toMs - fromMs).result();
     return kept ? kept->pieces : series::PiecesByKey();
+}
+
+std::shared_ptr<const timeline::Timeline> Reconstructor::readWatchedTimeline(const QString& cluster) {
+    const std::lock_guard lock(m_private->mutex);
+    if (past::Budget uncounted = past::Budget::ofTopic();
+        !m_private->prepare(uncounted) || !m_private->saved->isWatchedAs(cluster))
+        return nullptr;
+    const auto kept = timeline::readTimeline(*m_private->history, cluster).result();
+    return kept ? std::make_shared<const timeline::Timeline>(*kept) : nullptr;
 }
 
 QList<Problem> Reconstructor::readWatchedProblems(const QString& cluster) {

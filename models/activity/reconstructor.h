@@ -29,6 +29,18 @@ public:
     /// The logs of these topics, with their ends at these times. A topic that cannot be read has its error.
     Result<past::TopicLogs> readTopics(const QStringList& topics, const QList<qint64>& timesMs, past::Budget& budget);
 
+    struct TopicQuestion {
+        QString topic = {};
+        past::Period period = {};
+        series::Pieces written = {};                            ///< The topic's watched series.
+        std::shared_ptr<const timeline::Timeline> watched = {}; ///< It may be null.
+        /// The groups that read the topic. It is called only if their commits may tell more than the timestamps.
+        std::function<QStringList()> readers = {};
+        qint64 watchedSinceMs = 0; ///< No commit is needed from then on. It is 0 unless a session watches.
+    };
+    /// It fails with the log's error if the topic cannot be read.
+    Result<TopicActivity> readActivity(const TopicQuestion& question, past::Budget& budget);
+
     struct GroupQuestion {
         QString group = {};
         past::Period period = {};
@@ -71,6 +83,8 @@ public:
     /// What the window has watched of this cluster under the key `cluster`, as far as history.db has it.
     series::PiecesByKey readWatched(const QString& cluster, const QList<series::SeriesKey>& keys, qint64 fromMs,
                                     qint64 toMs);
+    /// It is null if there is none.
+    std::shared_ptr<const timeline::Timeline> readWatchedTimeline(const QString& cluster);
     QList<problems::Problem> readWatchedProblems(const QString& cluster);
     /// The time for which readGroups() has given the problems that history.db keeps under this key. Both are 0 at
     /// first.

@@ -3,6 +3,7 @@
 #include "models/activity/misdated_times.h"
 #include "models/activity/text.h"
 #include "models/activity/topic_headline.h"
+#include "models/past/arrivals.h"
 
 #include <cmath>
 
@@ -62,8 +63,8 @@ ActivityStep activityStepOf(qint64 fromMs, qint64 toMs, const past::StepCount& c
     if (step.messages == 0 && count.messages > 0 && agrees)
         step.messages = count.messages;
     if (step.isExact)
-        step.reason = whyMisdated();
-    else if (count.messages < 0)
+        step.reason = past::whyMisdated();
+    else if (count.messages <= 0)
         step.reason = Text::tr("Samsa could only count some messages as it saw them arrive");
     step.isExact = isCertainlyEmpty;
     if (isCertainlyEmpty)
@@ -131,7 +132,8 @@ ActivitySum TopicActivity::sum(qsizetype first, qsizetype last) const {
         const qint64 messages = step.messages < 0 ? knownPartOf(partitions, i) : step.messages;
         if (step.messages >= 0 || messages > 0)
             total.messages = std::max<qint64>(0, total.messages) + messages;
-        total.isExact = total.isExact && step.isExact;
+        // Messages with old timestamps that arrived in an empty step are counted in an earlier one.
+        total.isExact = total.isExact && (step.isExact || (step.messages == 0 && total.messages > 0));
         total.hasUnknownSteps = total.hasUnknownSteps || step.messages < 0;
         total.weekBefore = total.weekBefore < 0 || step.weekBefore < 0 ? -1 : total.weekBefore + step.weekBefore;
     }
@@ -151,7 +153,7 @@ TopicActivity activityOf(const past::TopicLog& log, const past::Period& period, 
     if (partitions.isEmpty()) // The first one says why there are none.
         partitions.append({log.topic, 0});
     auto counts = past::countsIn(logs, partitions, period);
-    const auto misdated = misdatedTimes(past::writtenIn(logs, partitions, period).pieces, watched, &log);
+    const auto misdated = misdatedTimes(past::writtenIn(logs, partitions, period).pieces, watched);
     const series::Pieces seen = withQuietBreaks(watched, misdated);
     const auto weekBefore = past::countsIn(logs, partitions, period.shifted(-kWeekMs));
     const auto boundaries = period.boundaries();
@@ -160,7 +162,7 @@ TopicActivity activityOf(const past::TopicLog& log, const past::Period& period, 
         const bool isOpen = !watched.isEmpty() && toMs > watched.last().endMs;
         const auto watchedCount = watchedCountOf(seen, fromMs, toMs, isOpen);
         if (!watchedCount && counts[i].messages >= 0 && !series::overlapping(misdated, fromMs, toMs).empty())
-            counts[i] = {-1, whyMisdated()};
+            counts[i] = {-1, past::whyMisdated()};
         if (watchedCount && i > 0)
             removeWatchedMessages(activity.steps.last(), counts[i], *watchedCount);
         activity.steps.append(activityStepOf(fromMs, toMs, counts[i], watchedCount, isOpen));

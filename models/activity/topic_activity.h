@@ -62,7 +62,8 @@ inline constexpr qint64 kWeekMs = 7 * series::kDayMs;
 /// The boundaries of the period, and those of a week before. activityOf() needs the ends at these times.
 QList<qint64> activityTimes(const past::Period& period);
 
-/// `watched` is the topic's series. A step is counted by timestamps where those are exact, so that it has the messages
+/// The log should have its arrivals. `watched` is the topic's series.
+/// A step is counted by timestamps where those are exact, so that it has the messages
 /// which a search for its time finds. It is counted as it was watched where they are not, or where the two disagree.
 TopicActivity activityOf(const past::TopicLog& log, const past::Period& period, const series::Pieces& watched);
 

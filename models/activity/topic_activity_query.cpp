@@ -1,7 +1,8 @@
 // `samsa topic activity`: the messages that a topic got over a period, read from the cluster afterwards.
+#include "models/activity/past_jobs.h"
 #include "models/activity/period_options.h"
-#include "models/activity/reconstructor.h"
 #include "models/activity/text.h"
+#include "models/changes/cluster_reads.h"
 
 #include <QDateTime>
 
@@ -91,15 +92,22 @@ Result<operations::Answer> showTopicActivity(const operations::Arguments& argume
     const auto period = TRY(periodOf(arguments, series::kDayMs, QDateTime::currentMSecsSinceEpoch()));
     auto* reconstructor = TRY(context.backend<Reconstructor>());
     past::Budget budget = budgetOf(arguments, past::Budget::ofTopic());
-    const auto log = TRY(reconstructor->readTopics({topic}, activityTimes(period), budget)).value(topic);
-    if (log.error)
-        return fail(log.error->code, Text::tr("read the activity of %1").arg(topic), past::reasonOf(*log.error),
-                    log.error->kafkaCode);
-
-    const series::SeriesKey key{series::Quantity::MessagesPerSecond, series::Scope::Topic, topic};
-    const auto watched = reconstructor->readWatched(context.cluster().key, {key}, period.fromMs - series::kMinuteMs,
+    const QString cluster = context.cluster().key;
+    const auto watched = reconstructor->readWatched(cluster, {topicKey(topic)}, period.fromMs - series::kMinuteMs,
                                                     period.toMs + series::kMinuteMs);
-    const TopicActivity activity = activityOf(log, period, watched.value(key));
+    const auto read = reconstructor->readActivity({.topic = topic,
+                                                   .period = period,
+                                                   .written = watched.value(topicKey(topic)),
+                                                   .watched = reconstructor->readWatchedTimeline(cluster),
+                                                   .readers = [&] { return changes::groupsOf(context, topic); }},
+                                                  budget);
+    if (!read) {
+        const Error& error = read.error();
+        const bool isOfTopic = error.code == ErrorCode::NotFound || error.code == ErrorCode::NotAuthorized;
+        return fail(error.code, Text::tr("read the activity of %1").arg(topic),
+                    isOfTopic ? past::reasonOf(error) : error.why, error.kafkaCode);
+    }
+    const TopicActivity& activity = *read;
     // The week before is only a comparison, so what is missing there needs no note.
     const bool isWhole = !activity.sum(0, activity.steps.size()).hasUnknownSteps;
     budget.hasRunOut = budget.hasRunOut && !isWhole;

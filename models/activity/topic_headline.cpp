@@ -4,6 +4,7 @@
 #include "models/base/format.h"
 #include "models/base/time_zone.h"
 #include "models/diagnosis/silence_rule.h"
+#include "models/past/arrivals.h"
 
 #include <cmath>
 
@@ -22,14 +23,16 @@ public:
         , m_total(activity.sum(0, activity.steps.size())) {}
 
     void write() {
-        if (m_total.messages < 0)
+        if (isUncountable())
             say(Text::tr("The messages of this period cannot be counted."), {});
         else if (m_total.messages == 0)
             sayEmpty();
-        else if (const auto silence = unusualSilence())
+        else if (const auto silence = unusualSilence(); !silence)
+            say(totalSentence() + u' ' + shapeSentence(), weekSentence());
+        else if (m_activity.sum(silence->first, silence->last).isExact)
             saySilence(*silence);
         else
-            say(totalSentence() + u' ' + shapeSentence(), weekSentence());
+            sayUnconfirmedSilence(*silence);
     }
 
 private:
@@ -39,6 +42,14 @@ private:
         qsizetype last = 0;
         [[nodiscard]] qsizetype size() const { return last - first; }
     };
+
+    /// Misdated steps have had messages, so empty ones beside them do not make the period look empty.
+    [[nodiscard]] bool isUncountable() const {
+        const auto isMisdated = [](const ActivityStep& step) {
+            return step.messages < 0 && step.reason == past::whyMisdated();
+        };
+        return m_total.messages < 0 || (m_total.messages == 0 && std::ranges::any_of(m_steps, isMisdated));
+    }
 
     /// Every detail ends with the doubt, if there is one.
     void say(const QString& headline, const QString& detail) {
@@ -65,14 +76,17 @@ private:
         return m_activity.period.toMs >= m_activity.readMs - std::min(m_activity.period.stepMs, series::kMinuteMs);
     }
 
-    /// A sentence about the newest step that is unknown, or else approximate. It is empty if all are exact.
+    /// A sentence about the newest step that is unknown, or else approximate. It is empty if the total is exact, or if
+    /// the headline speaks only of timestamps.
     [[nodiscard]] QString doubt() const {
         const auto step = std::find_if(m_steps.rbegin(), m_steps.rend(), [this](const ActivityStep& each) {
-            return m_total.hasUnknownSteps ? each.messages < 0 : !each.isExact;
+            return m_total.hasUnknownSteps ? each.messages < 0 : !each.isExact && each.messages > 0;
         });
         if (step == m_steps.rend())
-            return {};
-        if (m_total.messages < 0)
+            return m_total.isExact || m_total.messages <= 0
+                       ? QString()
+                       : Text::tr("The figures are approximate because %1.").arg(past::whyUnconfirmed());
+        if (isUncountable())
             return Text::tr("That is because %1.").arg(step->reason);
         return m_total.hasUnknownSteps ? Text::tr("A part of the period is unknown because %1.").arg(step->reason)
                                        : Text::tr("The figures are approximate because %1.").arg(step->reason);
@@ -167,7 +181,8 @@ private:
     void sayEmpty() {
         const qint64 lastMs = m_activity.lastMessageMs;
         QString headline = m_total.hasUnknownSteps ? Text::tr("No messages in the known part of this period.")
-                                                   : Text::tr("No messages in this period.");
+                           : m_total.isExact       ? Text::tr("No messages in this period.")
+                                                   : Text::tr("No message is dated in this period.");
         if (lastMs >= 0 && lastMs < m_activity.period.fromMs) {
             const QDate day = zone::at(lastMs).date();
             const bool withYear = day.year() != zone::at(m_activity.readMs).date().year() &&
@@ -197,6 +212,20 @@ private:
         return firstMs < step.toMs ? std::optional(firstMs) : std::nullopt;
     }
 
+    /// Messages with old timestamps may have arrived in it, so this speaks only of timestamps.
+    void sayUnconfirmedSilence(Run silence) {
+        const QString from = roughTimeText(m_steps[silence.first].fromMs);
+        say(silence.last == m_steps.size() && reachesPresent()
+                ? Text::tr("No message is dated after %1.").arg(from)
+                : Text::tr("No message is dated between %1 and %2.")
+                      .arg(from, timeText(m_steps[silence.last - 1].toMs)),
+            usualSentence(usualBefore(silence)));
+    }
+
+    [[nodiscard]] QString usualSentence(double usual) const {
+        return Text::tr("Before that, it got about %1.").arg(rateText(std::llround(usual)));
+    }
+
     void saySilence(Run silence) {
         const auto endMs = firstMessageMsIn(m_steps.value(silence.last));
         m_activity.silentFromMs = m_steps[silence.first].fromMs;
@@ -204,7 +233,7 @@ private:
         const QString from = roughTimeText(m_activity.silentFromMs);
         const QString to = endMs ? timeText(*endMs) : roughTimeText(m_activity.silentToMs);
         const double usual = usualBefore(silence);
-        const QString before = Text::tr("Before that, it got about %1.").arg(rateText(std::llround(usual)));
+        const QString before = usualSentence(usual);
         if (silence.last == m_steps.size() && reachesPresent()) {
             const qint64 lastMs = m_activity.lastMessageMs;
             say(Text::tr("Silent since %1.")

@@ -125,9 +125,17 @@ OffsetRanges undatedOffsets(const PartitionEvidence& evidence) {
     if (keepsUpWithOldTimestamps(evidence, ends))
         return {{0, std::numeric_limits<qint64>::max()}};
     OffsetRanges ranges;
-    for (const CommitPause& pause : pausesOf(evidence))
+    const QList<CommitPause> pauses = pausesOf(evidence);
+    for (const CommitPause& pause : pauses)
         if (const qint64 upTo = undatedUpTo(evidence, ends, pause); upTo > pause.offset)
             ranges.append({pause.offset, upTo});
+    // A group that still stands has let the messages after its commit wait, however old their timestamps are.
+    const qint64 readTo =
+        pauses.isEmpty() || pauses.last().hasEnded ? std::numeric_limits<qint64>::max() : pauses.last().offset;
+    const past::Arrivals arrivals = evidence.log.partitions.value(evidence.partition).arrivals;
+    for (const past::Arrivals::Doubt& doubt : arrivals.doubts)
+        if (doubt.dating == past::Dating::Contradicted && doubt.from < readTo)
+            ranges.append({doubt.from, std::min(doubt.to, readTo)});
     // Messages that Samsa saw arrive were not there before, whatever their timestamps say.
     const Trail::Point seen = seenEndAfter(evidence, evidence.span.toMs);
     if (const qint64 stamped = leastEndAt(ends, seen.timeMs - kTimestampSlackMs); stamped > seen.offset)

@@ -1,7 +1,8 @@
 samsa_qt_library(models_past
   SOURCES
     # Topics.
-    offset_reader.cpp topic_checks.cpp topic_counts.cpp topic_log.cpp topic_log_bytes.cpp topic_rewinds.cpp
+    arrivals.cpp offset_reader.cpp topic_checks.cpp topic_counts.cpp topic_log.cpp topic_log_bytes.cpp
+    topic_rewinds.cpp
 
     period.cpp saved_past.cpp
 

@@ -192,6 +192,29 @@ public:
             want(partition, spike.from + roughHalfOf(spike.messages));
     }
 
+    /// Looks at the message before each of the topic's longest pauses. If it is an old one that was sent again, it may
+    /// have arrived at any time in the pause.
+    void checkPauses(const QString& topic, const QMap<TopicPartition, QList<EmptyRun>>& runs) {
+        constexpr qsizetype kPausesMax = 24;
+        const TopicLog& log = m_logs[topic];
+        if (log.facts.hasAppendTimes)
+            return;
+        QList<std::pair<qint64, SamplePosition>> pauses; // With their lengths.
+        for (const auto& partition : partitionsOf(log)) {
+            const qint64 end = log.facts.partitions[partition.partition].end;
+            const auto recent = lookupAt(log, partition.partition, log.facts.readMs - kClockSkewMs);
+            if (runs.contains(partition) && recent && recent->offset == end && end > 0)
+                pauses.append({log.facts.readMs, {partition, end - 1}});
+            for (const EmptyRun& run : runs.value(partition))
+                if (run.lengthMs >= kClockSkewMs)
+                    pauses.append({run.lengthMs, {partition, run.next.offset - 1}});
+        }
+        std::ranges::stable_sort(pauses, std::greater(),
+                                 [](const auto& each) { return std::bit_width(static_cast<quint64>(each.first)); });
+        for (const auto& [lengthMs, position] : pauses.mid(0, kPausesMax))
+            want(position.first, position.second);
+    }
+
     /// Makes sure that some partitions are sampled in each quarter of the times.
     void survey(const QString& topic, const QHash<TopicPartition, QList<qint64>>& timesMs) {
         constexpr qsizetype kParts = 4, kPartitionsMax = 8;
@@ -271,7 +294,10 @@ void keepSample(TopicLog& log, const SamplePosition& position, const Sample& sam
     Finding finding{.isDue = false, .disorderMs = disorderOf(sample)};
     qint64 expected = position.second;
     for (const auto& [offset, timestampMs] : sample.timestamps) {
-        finding.hasOffset = finding.hasOffset || offset == position.second;
+        if (offset == position.second) {
+            finding.hasOffset = true;
+            finding.firstMs = timestampMs;
+        }
         log.hasGaps = log.hasGaps || offset != expected;
         expected = offset + 1;
         if (timestampMs >= 0 && (finding.oldestMs < 0 || timestampMs < finding.oldestMs))
@@ -329,6 +355,7 @@ Result<void> checkEnds(OffsetReader& reader, TopicLogs& logs, const QHash<TopicP
     if (budget.checksCounts) {
         for (const auto& topic : std::as_const(topics)) {
             choice.checkSpikes(topic, timesMs);
+            choice.checkPauses(topic, runs);
             choice.survey(topic, timesMs);
         }
     }

@@ -1,4 +1,5 @@
 // What the logs say: ends, and the messages of each step with the doubts about them. Pure.
+#include "models/past/arrivals.h"
 #include "models/past/passing_error.h"
 #include "models/past/text.h"
 #include "models/past/topic_log_private.h"
@@ -37,18 +38,34 @@ public:
             const qint64 sinceThen = toMs > m_log.recreatedBeforeMs ? count(m_log.recreatedBeforeMs, toMs).messages : 0;
             return {sinceThen > 0 ? sinceThen : -1, Text::tr("the topic has been recreated since")};
         }
-        const auto from = endAt(m_log, m_partition, fromMs), to = endAt(m_log, m_partition, toMs);
-        if (!from || !to || fromMs >= m_log.facts.readMs)
-            return {-1, whyUnknown(from && !to ? toMs : fromMs)};
-        if (*to - *from > kFewOffsets && mayHoldLaterOffsets(*to, toMs))
+        const auto first = datedEndAt(m_log, m_partition, fromMs), last = datedEndAt(m_log, m_partition, toMs);
+        if (!first || !last || fromMs >= m_log.facts.readMs)
+            return {-1, whyUnknown(first && !last ? toMs : fromMs)};
+        const qint64 from = first->offset, to = last->offset;
+        if (std::max(first->dating, last->dating) == Dating::Contradicted || to < from) {
+            const bool isNear = to > from && witnessedEndAt(m_log, m_partition, fromMs + m_stepMs) >= from &&
+                                witnessedEndAt(m_log, m_partition, toMs + m_stepMs) >= to;
+            return {isNear ? to - from : -1, whyMisdated()};
+        }
+        if (to - from > kFewOffsets && mayHoldLaterOffsets(to, toMs))
             return {-1, whyCompacted()};
-        if (*to > *from)
-            return {*to - *from, whyApproximate(*from, *to, fromMs, toMs)};
-        const QString doubt = whyNotEmpty(toMs);
-        return {doubt.isEmpty() ? 0 : -1, doubt};
+        if (to > from)
+            return {to - from, whyApproximate(from, to, fromMs, toMs)};
+        if (const QString doubt = whyNotEmpty(toMs); !doubt.isEmpty())
+            return {-1, doubt};
+        return {0, mayHaveHadOldMessages(*first, fromMs, toMs) ? whyUnconfirmed() : QString()};
     }
 
 private:
+    /// Steady old timestamps look like a topic that has gone silent, or whose readers advance while nothing is written.
+    [[nodiscard]] bool mayHaveHadOldMessages(const DatedEnd& end, qint64 fromMs, qint64 toMs) const {
+        if (end.dating == Dating::Trusted)
+            return false;
+        const qint64 witnessed = witnessedEndAt(m_log, m_partition, toMs);
+        return end.offset == m_facts.end ||
+               (toMs < m_log.facts.readMs && witnessed > witnessedEndAt(m_log, m_partition, fromMs));
+    }
+
     [[nodiscard]] QString whyUnknown(qint64 timeMs) const {
         if (const auto lookup = lookupAt(m_log, m_partition, timeMs); lookup && timeMs < m_log.facts.readMs)
             return lookup->timestampMs > m_log.facts.readMs
@@ -317,6 +334,7 @@ QList<StepCount> countsIn(const TopicLogs& logs, const QList<client::TopicPartit
         StepCount known = {0};
         double unknownShare = 0;
         QString whyUnknown = {};
+        QString whyNotEmpty = {}; ///< An idle partition does not make the messages of the others doubtful.
     };
     QList<Sum> sums(period.steps());
     const auto shares = lifetimeShares(logs, partitions);
@@ -333,14 +351,19 @@ QList<StepCount> countsIn(const TopicLogs& logs, const QList<client::TopicPartit
             const auto from = messages < 0 && mayBeCompacted(log) ? endAt(log, partition, timesMs[step]) : std::nullopt;
             const bool mayBeEmptied = from && from == endAt(log, partition, timesMs[step + 1]);
             sum.unknownShare += messages < 0 && !mayBeEmptied ? shares[i] : 0;
-            if (QString& why = messages < 0 ? sum.whyUnknown : sum.known.reason; why.isEmpty())
+            if (messages == 0 && !reason.isEmpty())
+                sum.whyNotEmpty = reason;
+            else if (QString& why = messages < 0 ? sum.whyUnknown : sum.known.reason; why.isEmpty())
                 why = reason;
         }
     }
     QList<StepCount> counts;
-    for (const auto& [known, unknownShare, whyUnknown] : std::as_const(sums)) {
+    for (const auto& [known, unknownShare, whyUnknown, whyNotEmpty] : std::as_const(sums)) {
         const bool isUsable = known.messages > 0 && unknownShare <= kNegligibleShare;
-        counts.append(whyUnknown.isEmpty() ? known : StepCount{isUsable ? known.messages : -1, whyUnknown});
+        if (!whyUnknown.isEmpty())
+            counts.append({isUsable ? known.messages : -1, whyUnknown});
+        else
+            counts.append(known.messages > 0 ? known : StepCount{0, whyNotEmpty});
     }
     if (partitions.isEmpty())
         counts.fill({-1, Text::tr("no partition is known")});

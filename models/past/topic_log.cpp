@@ -48,6 +48,22 @@ std::optional<qint64> forgetFormerEnd(PartitionLog& log, const PartitionFacts& f
     return firstMs;
 }
 
+void keepLook(PartitionLog& log, const Look& look) {
+    constexpr qint64 kLooksApartMs = 30'000;
+    constexpr qsizetype kLooksMax = 48;
+    QList<Look>& looks = log.looks;
+    if (look.end < 0 || (!looks.isEmpty() && look.timeMs < looks.last().timeMs + kLooksApartMs))
+        return;
+    looks.append(look);
+    if (looks.size() <= kLooksMax)
+        return;
+    const auto holeWithout = [&looks](qsizetype i) { return looks[i + 1].timeMs - looks[i - 1].timeMs; };
+    qsizetype closest = 1;
+    for (qsizetype i = 2; i + 1 < looks.size(); ++i)
+        closest = holeWithout(i) < holeWithout(closest) ? i : closest;
+    looks.removeAt(closest);
+}
+
 /// Returns the queries for the partition's first and newest message, as far as they have changed.
 QList<OffsetQuery> updatePartition(TopicLog& log, int number, const TopicFacts& before, const Budget& budget) {
     const TopicPartition partition{log.topic, number};
@@ -55,6 +71,7 @@ QList<OffsetQuery> updatePartition(TopicLog& log, int number, const TopicFacts& 
     const qint64 formerEnd = before.partitions.value(number).end;
     PartitionLog& kept = log.partitions[number];
     kept.error.reset();
+    keepLook(kept, {before.readMs, before.partitions.value(number).begin, formerEnd});
     if (facts.error)
         return {};
     thinLookups(kept, log.facts.readMs, kLookupsInMemoryMax);

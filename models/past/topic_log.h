@@ -23,7 +23,38 @@ struct Finding {
     bool hasOffset = false; ///< The offset that was asked for has a record.
     qint64 oldestMs = -1;
     qint64 disorderMs = 0; ///< How far the timestamps repeatedly go back.
+    qint64 firstMs = -1;   ///< The timestamp at the offset that was asked for.
     bool operator==(const Finding&) const = default;
+};
+
+/// What Samsa saw of a partition when it described the topic earlier.
+struct Look {
+    qint64 timeMs = 0;
+    qint64 begin = 0;
+    qint64 end = 0;
+    bool operator==(const Look&) const = default;
+};
+
+/// Whether messages arrived when their timestamps say. From the most to the least sure.
+enum class Dating {
+    Trusted,
+    Unconfirmed, ///< Their timestamps were already old when a witness first knew of them.
+    Contradicted,
+};
+
+/// What noteArrivals() in arrivals.h has found. It is not stored.
+struct Arrivals {
+    /// About the offsets [from, to).
+    struct Doubt {
+        qint64 from = 0;
+        qint64 to = 0;
+        Dating dating = Dating::Unconfirmed;
+        bool operator==(const Doubt&) const = default;
+    };
+    timeline::Trail leastEnds = {}; ///< From the time of each point on, the end was at least its offset.
+    timeline::Trail mostEnds = {};  ///< Until the time of each point, the end was at most its offset.
+    QList<Doubt> doubts = {};
+    bool operator==(const Arrivals&) const = default;
 };
 
 struct PartitionLog {
@@ -40,6 +71,8 @@ struct PartitionLog {
     QMap<qint64, qint64> misleadingFromMs = {};
     std::optional<Error> error = {}; ///< Why a lookup has failed since the last refresh.
     bool mayBeRewound = false;       ///< The next refresh checks that the lookups still hold. It is true after loading.
+    QList<Look> looks = {};          ///< Oldest first.
+    Arrivals arrivals = {};
     bool operator==(const PartitionLog&) const = default;
 };
 

@@ -7,7 +7,9 @@
 namespace models::past {
 namespace {
 
-constexpr char kTopicLogVersion = 2;
+constexpr char kTopicLogVersion = 3;
+/// It lacks the looks, and the first timestamp of each finding.
+constexpr char kEarlierVersion = 2;
 constexpr qsizetype kLookupsStoredMax = 2000;
 
 void writePartitionLog(QDataStream& out, const PartitionFacts& facts, const PartitionLog& log) {
@@ -20,10 +22,14 @@ void writePartitionLog(QDataStream& out, const PartitionFacts& facts, const Part
             << (lookup.timestampMs < 0 ? qint64{-1} : lookup.timestampMs - timeMs);
     out << static_cast<qint32>(log.findings.size());
     for (const auto& [offset, finding] : log.findings.asKeyValueRange())
-        out << offset << finding.isDue << finding.hasOffset << finding.oldestMs << finding.disorderMs;
+        out << offset << finding.isDue << finding.hasOffset << finding.oldestMs << finding.disorderMs
+            << finding.firstMs;
     auto misleadingFromMs = log.misleadingFromMs;
     misleadingFromMs.removeIf([](const auto& it) { return it.value() == 0; });
     out << misleadingFromMs;
+    out << static_cast<qint32>(log.looks.size());
+    for (const Look& look : log.looks)
+        out << look.timeMs << look.begin << look.end;
 }
 
 /// Adds a stored difference. Returns false if it is negative or too large.
@@ -34,7 +40,7 @@ bool advanceBy(qint64& value, qint64 difference) {
     return true;
 }
 
-bool readPartitionLog(QDataStream& in, PartitionFacts& facts, PartitionLog& log) {
+bool readPartitionLog(QDataStream& in, char version, PartitionFacts& facts, PartitionLog& log) {
     in >> facts.begin >> facts.end >> facts.localBegin >> facts.localFromMs;
     in >> log.firstMessageMs >> log.lastMessageMs >> log.datedBegin >> log.datedEnd >> log.provisionalMs;
     qint32 count = 0;
@@ -50,9 +56,17 @@ bool readPartitionLog(QDataStream& in, PartitionFacts& facts, PartitionLog& log)
     for (in >> count; count > 0 && in.status() == QDataStream::Ok; --count) {
         Finding finding;
         in >> offset >> finding.isDue >> finding.hasOffset >> finding.oldestMs >> finding.disorderMs;
+        if (version != kEarlierVersion)
+            in >> finding.firstMs;
         log.findings.insert(offset, finding);
     }
     in >> log.misleadingFromMs;
+    if (version != kEarlierVersion) {
+        for (in >> count; count > 0 && in.status() == QDataStream::Ok; --count) {
+            Look& look = log.looks.emplaceBack();
+            in >> look.timeMs >> look.begin >> look.end;
+        }
+    }
     log.mayBeRewound = true;
     return in.status() == QDataStream::Ok;
 }
@@ -110,7 +124,7 @@ QByteArray toBytes(const TopicLog& log, qsizetype bytesMax) {
 
 TopicLog topicLogFromBytes(const QByteArray& bytes) {
     constexpr qint64 kZlibRatioMax = 1032;
-    if (bytes.size() < 5 || bytes[0] != kTopicLogVersion ||
+    if (bytes.size() < 5 || (bytes[0] != kTopicLogVersion && bytes[0] != kEarlierVersion) ||
         qFromBigEndian<quint32>(bytes.constData() + 1) > bytes.size() * kZlibRatioMax)
         return {};
     const QByteArray plain = qUncompress(bytes.sliced(1));
@@ -125,7 +139,7 @@ TopicLog topicLogFromBytes(const QByteArray& bytes) {
         facts.isCompacted = isCompacted;
     qint32 count = 0;
     for (in >> count; count > 0; --count)
-        if (!readPartitionLog(in, facts.partitions.emplaceBack(), log.partitions.emplaceBack()))
+        if (!readPartitionLog(in, bytes[0], facts.partitions.emplaceBack(), log.partitions.emplaceBack()))
             return {};
     return in.status() == QDataStream::Ok && in.atEnd() ? log : TopicLog();
 }

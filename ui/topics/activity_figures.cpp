@@ -157,6 +157,8 @@ QString Amount::title() const {
         return ActivityText::tr("Unknown");
     if (isNone())
         return ActivityText::tr("No messages");
+    if (messages == 0)
+        return ActivityText::tr("No message is dated then");
     const int n = widgets::many(messages);
     const QString count = format::count(messages);
     if (isApproximate && isPartial)
@@ -174,7 +176,9 @@ Amount amountOf(const TopicActivity& activity, const Steps& steps) {
     const bool arePartsExact =
         std::ranges::any_of(activity.steps, [](const ActivityStep& step) { return step.messages > 0 && step.isExact; });
     for (qsizetype step = steps.first; step < steps.last; ++step) {
-        amount.add(activity.steps[step].messages, activity.steps[step].isExact);
+        // As in TopicActivity::sum(), an empty step casts no doubt on the messages before it.
+        const bool isCountedEarlier = activity.steps[step].messages == 0 && amount.messages > 0;
+        amount.add(activity.steps[step].messages, activity.steps[step].isExact || isCountedEarlier);
         if (activity.steps[step].messages < 0)
             amount.add(activity.sum(step, step + 1).messages, arePartsExact);
     }
@@ -194,7 +198,7 @@ QStringList doubtsOf(const TopicActivity& activity, const Steps& steps, const QS
     for (qsizetype i = steps.first; i < steps.last; ++i) {
         const ActivityStep& step = activity.steps[i];
         QStringList& reasons = step.messages < 0 ? unknown : approximate;
-        if (!step.isExact && !step.reason.isEmpty() && !reasons.contains(step.reason))
+        if (step.messages != 0 && !step.isExact && !step.reason.isEmpty() && !reasons.contains(step.reason))
             reasons.append(step.reason);
     }
     QStringList doubts;
@@ -237,7 +241,9 @@ QList<Strip> stripsOf(const TopicActivity& activity, const Steps& steps) {
     const qint64 total = std::accumulate(counts.begin(), counts.end(), qint64{0});
     // A step that is unknown because of one partition does not say how exact the others are, so the known steps do.
     const bool isAnyApproximate = amountOf(activity, allSteps(activity)).isApproximate;
-    const auto isExact = [=](const ActivityStep& step) { return step.messages < 0 ? !isAnyApproximate : step.isExact; };
+    const auto isExact = [=](const ActivityStep& step) {
+        return step.messages <= 0 ? !isAnyApproximate : step.isExact;
+    };
     QList<Strip> strips;
     for (qsizetype i = 0; i < counts.size(); ++i) {
         const PartitionActivity& partition = activity.partitions[i];

@@ -4,6 +4,7 @@
 #include "models/activity/point_source.h"
 #include "models/activity/reconstructor.h"
 #include "models/base/time_zone.h"
+#include "models/past/arrivals.h"
 #include "tests/models/past/topic_reading.h"
 #include "tests/support/test_registry.h"
 
@@ -25,6 +26,7 @@ class TopicActivityTest : public QObject {
 
     static activity::TopicActivity activityOf(TopicReading& reading, const series::Pieces& watched = {}) {
         reading.lookUp(activity::activityTimes(reading.period));
+        past::noteArrivals(reading.logs[reading.name], {.written = watched});
         return activity::activityOf(reading.log(), reading.period, watched);
     }
     static QString textOf(TopicReading& reading) {
@@ -39,7 +41,9 @@ private slots:
     void itTellsOfASilenceAndTheBurstAfterIt() {
         TopicReading reading(30);
         reading.write(0, 10, 50);
-        QCOMPARE(textOf(reading), u"Silent since 01:39. | Before that, it got about 50 messages every 10 min."_s);
+        QCOMPARE(textOf(reading),
+                 u"No message is dated after about 01:40. | Before that, it got about 50 messages every 10 min."_s);
+        reading.logs.clear(); // That look would contradict the next timestamps.
         reading.write(16, 18, 200);
         reading.write(18, 30, 50);
         QCOMPARE(textOf(reading),
@@ -93,8 +97,9 @@ private slots:
     void itComparesWithTheWeekBefore() {
         TopicReading reading(6);
         reading.write(-kWeekSteps, 6 - kWeekSteps, 100);
-        QCOMPARE(textOf(reading), u"No messages in this period. The last message is dated 27 Sep. | "
+        QCOMPARE(textOf(reading), u"No message is dated in this period. The last message is dated 27 Sep. | "
                                   "The same period a week earlier had 600."_s);
+        reading.logs.clear();
         reading.write(0, 6);
         QCOMPARE(textOf(reading), u"60 messages in this period. That is far fewer than a week earlier. | "
                                   "The same period a week earlier had 600."_s);
@@ -145,7 +150,7 @@ private slots:
         QCOMPARE(made.headline, u"The messages of this period cannot be counted."_s);
         const past::TopicLog log = reading.log();
         const auto drawn =
-            activity::withoutMisdated(past::writtenIn(reading.logs, partitionsOf(log), reading.period), watched, &log);
+            activity::withoutMisdated(past::writtenIn(reading.logs, partitionsOf(log), reading.period), watched);
         QCOMPARE(series::overlapping(drawn.pieces, 0, watched.first().startMs).size(), 0U);
         QVERIFY(drawn.doubts.first().isUnknown);
     }
@@ -158,7 +163,13 @@ private slots:
         QCOMPARE(whole.value, 60);
         QCOMPARE(whole.reason, QString());
         QCOMPARE(part.value, 30);
-        QCOMPARE(part.reason, activity::whyMisdated());
+        QCOMPARE(part.reason, past::whyMisdated());
+    }
+
+    void aGroupsPointsCountByTimestampWhereThePollsAgree() {
+        const activity::PointSource source{.past = {{{0, 60'000, 120, series::Source::Reconstructed}}},
+                                           .watched = {{0, 60'000, 118}}};
+        QCOMPARE(source.amountIn(0, 60'000).value, 120);
     }
 
     void aGroupsPointsShowNoLagThatWasSeenNotToBeThere() {
@@ -167,6 +178,7 @@ private slots:
                                                        series::Piece::ofLevel(10'000, 20'000, 6),
                                                        series::Piece::ofLevel(20'000, 30'000, 500)}};
         QCOMPARE(source.levelAt(0, 600).value, 4);
+        QVERIFY(!source.levelAt(0, 600).reason.isEmpty());
         QCOMPARE(source.levelAt(0, 2).value, 2);
         QCOMPARE(source.levelAt(10'000, 600).value, 600);
     }
@@ -203,7 +215,7 @@ private slots:
         for (const bool isTransactional : {false, true}) {
             const qint64 nowMs = QDateTime::currentMSecsSinceEpoch();
             const auto cluster = std::make_shared<tests::ModelOffsets>(nowMs + series::kHourMs);
-            cluster->write(u"orders"_s, 0, {nowMs - series::kHourMs});
+            cluster->write(u"orders"_s, 0, {nowMs - series::kHourMs, cluster->nowMs - 1});
             cluster->topics[u"orders"_s].isTransactional = isTransactional;
             const auto backends = std::make_shared<operations::Backends>();
             backends->provide<activity::Reconstructor>([&]() -> Result<std::shared_ptr<activity::Reconstructor>> {
