@@ -117,7 +117,7 @@ private slots:
         m_group->write(QList<qint64>(20, at(2)));
         m_group->commit(at(17), m_group->log().timestamps.size());
         m_group->run(at(25), at(30));
-        QCOMPARE(countsUntil(30, false), u"300 ? ? ? ? ?"_s);
+        QCOMPARE(countsUntil(30, false), u"300 ? ? ? ? ~300"_s);
         QCOMPARE(countsUntil(30), u"300 ? ? ? 0 300"_s);
     }
 

@@ -95,6 +95,16 @@ private slots:
         QCOMPARE(newestKnownMessageMs(activity), kStartMs);
     }
 
+    void anUnconfirmedSilenceLeavesTheMessagesBeforeItExact() {
+        auto activity = steady({5});
+        activity.steps[9].messages = 0;
+        activity.steps[9].isExact = false;
+        activity.steps[9].reason = u"only timestamps tell"_s;
+        QCOMPARE(amountOf(activity, {8, 10}).text(), u"5"_s);
+        QCOMPARE(amountOf(activity, {9, 10}).title(), u"No message is dated then"_s);
+        QCOMPARE(doubtsOf(activity, {0, 10}), QStringList());
+    }
+
     void aGroupThatKeepsUpHasReadAllButTheNewest() {
         const auto activity = steady({10});
         models::session::GroupsSnapshot groups{{groupAt(u"fast"_s, {99}), groupAt(u"slow"_s, {50})}};
