@@ -44,6 +44,8 @@ AccessFacts::AccessFacts(const Facts& facts)
     for (const auto& topic : facts.metadata.topics)
         m_topics.append(topic.name);
     m_topics.sort();
+    for (const auto& group : facts.groups.value_or(QList<GroupFacts>()))
+        m_groups.insert(group.listing.id);
 }
 
 access::AclDialect AccessFacts::dialectOf(const AclRule& rule) const {
@@ -52,6 +54,8 @@ access::AclDialect AccessFacts::dialectOf(const AclRule& rule) const {
 
 QString AccessFacts::whyIneffective(AclRule rule) const {
     rule.operation = AclOperation::All;
+    if (rule.resource == AclResource::Group && m_groups.contains(rule.name)) // A group ID may have stars and spaces.
+        rule.name = u"group"_s;
     return access::whyIneffective(rule, dialectOf(rule));
 }
 
@@ -85,19 +89,24 @@ Fix AccessFacts::unlessOpening(const Fix& fix) const {
         return fix;
     const std::set<AclRule> removed(change->remove.begin(), change->remove.end());
     const access::Evaluator added(change->add);
-    const auto staysClosed = [&](const QString& topic) {
-        return !added.nothingWritten(AclResource::Topic, topic) ||
-               std::ranges::any_of(m_evaluator.relevantRules({{}, {}, AclResource::Topic, topic}),
+    const auto staysClosed = [&](AclResource resource, const QString& name) {
+        return !added.nothingWritten(resource, name) ||
+               std::ranges::any_of(m_evaluator.relevantRules({{}, {}, resource, name}),
                                    [&](int place) { return !removed.contains(m_evaluator.rules()[place]); });
     };
-    if (staysClosed(access::kWildcard))
-        return fix;
-    for (const auto& rule : removed)
+    const QString advice = Text::tr("Give %1 other ACLs before you delete these. Where none is left, "
+                                    "allow.everyone.if.no.acl.found can let everyone in.");
+    const bool allTopicsStayClosed = staysClosed(AclResource::Topic, access::kWildcard);
+    for (const auto& rule : removed) {
+        if (access::covers(rule, AclResource::Cluster, access::kClusterName) &&
+            !staysClosed(AclResource::Cluster, access::kClusterName))
+            return {advice.arg(access::resourceText(rule))};
+        if (rule.resource != AclResource::Topic || allTopicsStayClosed)
+            continue;
         for (const auto& topic : access::namesCoveredBy(rule, m_topics))
-            if (rule.resource == AclResource::Topic && !staysClosed(topic))
-                return {Text::tr("Give %1 other ACLs before you delete these. Where none is left, "
-                                 "allow.everyone.if.no.acl.found can let everyone in.")
-                            .arg(topic)};
+            if (!staysClosed(AclResource::Topic, topic))
+                return {advice.arg(topic)};
+    }
     return fix;
 }
 

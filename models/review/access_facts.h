@@ -23,7 +23,7 @@ public:
     [[nodiscard]] bool isWide(const client::AclRule& rule) const;
     /// Whether the brokers may log in to each other as this principal. Kafka does not say under which name they do.
     [[nodiscard]] bool mayBeBroker(const QString& principal) const;
-    /// Returns the fix, or only advice if it deletes the last ACLs of a topic that may then be open to everyone.
+    /// Returns the fix, or only advice if it deletes the last ACLs of a topic or the cluster and may thereby open it.
     [[nodiscard]] Fix unlessOpening(const Fix& fix) const;
     /// What the running groups are doing. With `withStopped`, also what the others have committed offsets for.
     [[nodiscard]] QList<access::GroupWork> work(bool withStopped) const;
@@ -34,6 +34,7 @@ private:
     access::Evaluator m_evaluator;
     QSet<QString> m_administrators;
     QStringList m_topics; ///< They are sorted.
+    QSet<QString> m_groups;
 };
 
 /// Makes the fix a harm, because it takes away ACLs that a client without a group may be using.

@@ -38,8 +38,11 @@ bool hasLoginsBesideScram(const Facts& facts) {
 
 /// Why a principal that is no SCRAM user may well exist. It is empty if the list of users can tell.
 QString whyUsersCannotTell(const Facts& facts) {
-    if (const QString rules = facts.brokerSetting(u"ssl.principal.mapping.rules"_s);
-        !rules.isEmpty() && rules != u"DEFAULT")
+    const auto mapsCertificates = [](const client::ConfigEntry& entry) { // Each listener can have rules of its own.
+        return entry.name.endsWith(u"ssl.principal.mapping.rules") && entry.value != u"DEFAULT"_s;
+    };
+    if (facts.brokerSettings && !facts.brokerSettings->isEmpty() &&
+        std::ranges::any_of(facts.brokerSettings->first().entries, mapsCertificates))
         return Text::tr("certificates are mapped to plain user names");
     if (facts.users && facts.users->isEmpty() && hasLoginsBesideScram(facts))
         return Text::tr("the cluster's logins are kept outside Kafka");
@@ -93,7 +96,7 @@ Result<Checked> findAclsWithoutUser(const Facts& facts) {
     for (const auto& rule : ordinaryAcls(acls))
         if (missing.contains(rule.principal))
             byPrincipal[rule.principal].append(rule);
-    const bool mayLogInOtherwise = hasLoginsBesideScram(facts);
+    const bool mayLogInOtherwise = hasLoginsBesideScram(facts) || !acls.security().keepsCertificateNames;
     Checked checked;
     for (const auto& [principal, rules] : byPrincipal.asKeyValueRange()) {
         auto& finding = checked.findings.emplaceBack(missingUserFinding(principal, rules, mayLogInOtherwise));
@@ -201,6 +204,8 @@ Result<Checked> findIneffectiveAcls(const Facts& facts) {
         finding.sentence = Text::tr("%n ACL(s) can match no client, so nobody gains access.", nullptr,
                                     static_cast<int>(grants.size()));
         finding.fix = acls.unlessOpening(deletionOfAcls(grants));
+        if (!acls.security().hasOnlyUsers) // Another authorizer or principal builder may match them.
+            finding.fix = withLockoutOfUnseenClients(finding.fix);
     }
     return checked;
 }
@@ -226,12 +231,19 @@ Result<Checked> findOpenAccess(const Facts& facts) {
             finding.subjects.append(topic.name);
             finding.evidence.table.rows.append({topic.name, {{topic.name}}});
         }
-    if (!acls.security().allowsEveryone && !finding.subjects.isEmpty())
+    const bool isClusterOpen = acls.evaluator().nothingWritten(AclResource::Cluster, access::kClusterName);
+    if (finding.subjects.isEmpty() && !isClusterOpen)
+        return Checked();
+    if (!acls.security().allowsEveryone)
         return fail(ErrorCode::Unsupported, {}, Text::tr("the brokers do not reveal allow.everyone.if.no.acl.found"));
-    finding.sentence = Text::tr("Every user may read, write and delete %1.").arg(changes::someOf(finding.subjects));
+    finding.sentence =
+        isClusterOpen ? Text::tr("Every user may change ACLs and delete topics, because the cluster itself has no ACL.")
+                      : Text::tr("Every user may read, write and delete %1.").arg(changes::someOf(finding.subjects));
+    if (isClusterOpen)
+        finding.subjects.append(access::kClusterName);
     finding.evidence.headline = Text::tr("The brokers allow everyone where no ACL exists.");
     finding.fix.sentence = Text::tr("Give each client its ACLs, and then turn off allow.everyone.if.no.acl.found.");
-    return finding.subjects.isEmpty() ? Checked() : Checked{{finding}};
+    return Checked{{finding}};
 }
 
 } // namespace

@@ -29,6 +29,7 @@ class AccessReviewTest : public QObject {
         }
         built.group(u"billing"_s, {{{u"payments"_s, 0}, 0}}, 1);
         built.setOnBrokers(u"super.users"_s, u"User:root"_s);
+        built.setOnBrokers(u"authorizer.class.name"_s, u"org.apache.kafka.metadata.authorizer.StandardAuthorizer"_s);
         built.facts.login = u"me"_s;
         built.facts.acls = acls;
         built.facts.users = QList<client::ScramUser>{{u"ana"_s, {}}, {u"ben"_s, {}}};
@@ -161,6 +162,45 @@ private slots:
         }
     }
 
+    void noFixOpensTheClusterToEveryone() {
+        for (const auto& rule :
+             {acl(u"ana"_s, Operation::Alter, models::access::kClusterName, Resource::Cluster),
+              acl(u"gone"_s, Operation::Describe, models::access::kClusterName, Resource::Cluster)}) {
+            auto built = cluster({rule, acl(u"ben"_s, Operation::Describe, u"*"_s)});
+            built.setOnBrokers(u"allow.everyone.if.no.acl.found"_s, u"true"_s);
+            QCOMPARE(idsOf(built).size(), 1);
+            QVERIFY(!findingsOf(built).first().fix.change);
+            built.facts.acls->removeFirst();
+            QCOMPARE(idsOf(built), QStringList{u"open-access"_s});
+        }
+    }
+
+    void aGroupMayHaveAStarInItsName() {
+        auto built = cluster({acl(u"ana"_s, Operation::Read, u"etl*"_s, Resource::Group)});
+        QCOMPARE(idsOf(built), QStringList{u"ineffective-acl:allow"_s});
+        built.group(u"etl*"_s, {{{u"payments"_s, 0}, 0}}, 1);
+        QCOMPARE(idsOf(built), QStringList());
+    }
+
+    void aListenerMayMapCertificatesToUsers() {
+        auto built = cluster({acl(u"web"_s, Operation::Write, u"orders"_s)});
+        built.setOnBrokers(u"listener.name.tls.ssl.principal.mapping.rules"_s, u"RULE:^CN=(.*?),.*$/$1/"_s);
+        QCOMPARE(idsOf(built), QStringList());
+    }
+
+    void aPlugInMayKnowOtherPrincipals() {
+        for (const auto& user : {u"web"_s, u"CN=web, O=Shop"_s}) {
+            auto built = cluster({acl(user, Operation::Write, u"orders"_s)});
+            built.setOnBrokers(u"sasl.enabled.mechanisms"_s, u"SCRAM-SHA-512"_s);
+            const auto needsConsent = [&built] { // Only a batch carries a harm.
+                return findingsOf(built).first().fix.change.as<models::access::AlterAcls>() == nullptr;
+            };
+            QVERIFY(!needsConsent());
+            built.setOnBrokers(u"principal.builder.class"_s, u"org.example.Principals"_s);
+            QVERIFY(needsConsent());
+        }
+    }
+
     void aHiddenSettingIsNotTakenForFine() {
         auto built = cluster({});
         const QString name = u"allow.everyone.if.no.acl.found"_s;
@@ -169,7 +209,8 @@ private slots:
     }
 
     void topicsThatNoAclProtectsAreReported() {
-        auto built = cluster({acl(u"ana"_s, Operation::Read, u"orders"_s)});
+        auto built = cluster({acl(u"ana"_s, Operation::Read, u"orders"_s),
+                              acl(u"me"_s, Operation::All, models::access::kClusterName, Resource::Cluster)});
         built.setOnBrokers(u"allow.everyone.if.no.acl.found"_s, u"true"_s);
         QCOMPARE(built.findings(u"open-access"_s).value(0).subjects, (QStringList{u"payments"_s, u"quiet"_s}));
         auto plain = cluster({});
