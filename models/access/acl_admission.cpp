@@ -100,25 +100,6 @@ Result<QString> admittedAddress(const QString& typed) {
     return address;
 }
 
-Result<QString> admittedHost(const QString& typed, const AclDialect& dialect) {
-    QString host = typed.trimmed();
-    if (host.isEmpty())
-        return matchesNobody(Text::tr("an ACL needs a host, or * for all"));
-    if (host == kWildcard)
-        return host;
-    if (host.indexOf(u'/') <= 0)
-        return admittedAddress(host);
-    if (!broker::security::checkHostRange(host.toStdString()))
-        return matchesNobody(Text::tr("“%1” is not a subnet, such as 10.0.0.0/8").arg(shown(host)));
-    if (dialect.honorsSubnets)
-        return host;
-    if (host.endsWith(host.contains(u':') ? u"/128"_s : u"/32"_s))
-        return admittedAddress(host.section(u'/', 0, 0));
-    return matchesNobody(Text::tr("the subnet %1 matches no client, because this cluster compares only single "
-                                  "addresses; subnets need Kafka 4.4 and its metadata.version")
-                             .arg(shown(host)));
-}
-
 Result<void> checkTopicName(const Pattern& pattern) {
     static const QRegularExpression legal(u"\\A[A-Za-z0-9._-]{1,249}\\z"_s);
     const QString& name = pattern.name;
@@ -170,6 +151,25 @@ Result<Pattern> admittedPattern(const AclRule& rule, const AclDialect& dialect) 
 }
 
 } // namespace
+
+Result<QString> admittedHost(const QString& typed, const AclDialect& dialect) {
+    QString host = typed.trimmed();
+    if (host.isEmpty())
+        return matchesNobody(Text::tr("an ACL needs a host, or * for all"));
+    if (host == kWildcard)
+        return host;
+    if (host.indexOf(u'/') <= 0)
+        return admittedAddress(host);
+    if (!broker::security::checkHostRange(host.toStdString()))
+        return matchesNobody(Text::tr("“%1” is not a subnet, such as 10.0.0.0/8").arg(shown(host)));
+    if (dialect.honorsSubnets)
+        return host;
+    if (host.endsWith(host.contains(u':') ? u"/128"_s : u"/32"_s))
+        return admittedAddress(host.section(u'/', 0, 0));
+    return matchesNobody(Text::tr("the subnet %1 matches no client, because this cluster compares only single "
+                                  "addresses; subnets need Kafka 4.4 and its metadata.version")
+                             .arg(shown(host)));
+}
 
 Result<AclRule> admitted(AclRule rule, const AclDialect& dialect) {
     TRY(checkOperation(rule.operation, rule.resource));

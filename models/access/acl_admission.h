@@ -19,6 +19,8 @@ struct AclDialect {
 /// Returns the ACL as Kafka has to store it to match what its author meant. If that is not clear, it fails with
 /// Invalid, and the error's `why` is a translated clause that says what to write instead.
 Result<client::AclRule> admitted(client::AclRule rule, const AclDialect& dialect);
+/// The same for an ACL's host alone.
+Result<QString> admittedHost(const QString& typed, const AclDialect& dialect);
 
 /// Says what admitted() has changed, in one sentence for each part. The list is empty if it changed nothing.
 QStringList correctionsOf(const client::AclRule& written, const client::AclRule& stored);

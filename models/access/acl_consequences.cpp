@@ -8,6 +8,7 @@
 #include "models/base/names.h"
 #include "models/changes/cluster_reads.h"
 #include "models/changes/principal.h"
+#include "models/client/token_settings.h"
 #include "models/operations/harm.h"
 #include "models/providers/provider_admin.h"
 #include "models/wire/admin_client.h"
@@ -22,11 +23,25 @@ using client::AclPattern;
 using client::AclPermission;
 using client::AclResource;
 using client::AclRule;
+using operations::HarmKind;
 using operations::Plan;
 
 namespace {
 
 constexpr int kSentencesMax = 6;
+
+QString resourcesText(const QList<AclRule>& rules) {
+    QStringList texts;
+    std::ranges::transform(rules, std::back_inserter(texts), resourceText);
+    return changes::someOf(texts);
+}
+
+/// It is empty if the connection logs in under a name that is not known.
+QString ownPrincipal(const client::ClientConfig& config) {
+    if (const QString user = changes::principalOf(config); !user.isEmpty())
+        return u"User:"_s + user;
+    return client::mechanismOf(config).isEmpty() ? u"User:ANONYMOUS"_s : QString();
+}
 
 class Consequences {
 public:
@@ -104,42 +119,84 @@ public:
                 Text::tr("The change may affect more than is listed, because %1.").arg(visible.reason));
     }
 
-    /// Where the brokers allow everyone if no ACL is found, the first ACL for a resource shuts out all others. Returns
-    /// whether that may happen.
-    bool noteFirstRules() {
-        const auto& allowsEveryone = m_before.settings().allowsEveryone;
-        const QString resources = allowsEveryone == false ? QString() : onlyCoveredBy(m_change.added, m_before);
-        if (resources.isEmpty())
-            return false;
-        m_plan.warnings.append(
-            (allowsEveryone ? Text::tr("This is the first ACL for %1. The brokers allow everyone only where no ACL "
-                                       "exists, so everyone else loses access, except super users.")
-                            : Text::tr("This is the first ACL for %1. If the brokers run with "
-                                       "allow.everyone.if.no.acl.found=true, everyone else loses access."))
-                .arg(resources));
-        return true;
+    /// Where the brokers allow everyone if no ACL is found, the first ACL for a resource shuts out all others. Apache
+    /// Kafka hides that setting. It is then a harm only if brokers and administrators, or running groups, are at stake.
+    void noteFirstRules() {
+        const auto first = onlyCovering(m_change.added, m_before);
+        const bool stopsGroups = noteRunningGroups(!first.isEmpty());
+        if (first.isEmpty())
+            return;
+        const bool isKnown = m_before.settings().allowsEveryone.has_value();
+        const QString text =
+            isKnown ? Text::tr("This is the first ACL for %1. The brokers allow everyone only where no ACL exists, so "
+                               "everyone else loses access, except super users.")
+                    : Text::tr("This is the first ACL for %1. If the brokers run with "
+                               "allow.everyone.if.no.acl.found=true, everyone else loses access.");
+        const bool isHarm =
+            stopsGroups ||
+            (isKnown ? guardsData(first) : std::ranges::count(first, AclResource::Cluster, &AclRule::resource) > 0);
+        note(text.arg(resourcesText(first)), HarmKind::Lockout, isHarm);
     }
 
     void noteLastRules() {
-        const auto& allowsEveryone = m_before.settings().allowsEveryone;
-        const QString resources = allowsEveryone == false ? QString() : onlyCoveredBy(m_change.removed, m_after);
-        if (resources.isEmpty())
+        const auto last = onlyCovering(m_change.removed, m_after);
+        if (last.isEmpty())
             return;
-        m_plan.warnings.append((allowsEveryone
-                                    ? Text::tr("This is the last ACL for %1. The brokers allow everyone where no ACL "
-                                               "exists, so everyone gains access.")
-                                    : Text::tr("This is the last ACL for %1. If the brokers run with "
-                                               "allow.everyone.if.no.acl.found=true, everyone gains access."))
-                                   .arg(resources));
+        const QString text = m_before.settings().allowsEveryone
+                                 ? Text::tr("This is the last ACL for %1. The brokers allow everyone where no ACL "
+                                            "exists, so everyone gains access.")
+                                 : Text::tr("This is the last ACL for %1. If the brokers run with "
+                                            "allow.everyone.if.no.acl.found=true, everyone gains access.");
+        note(text.arg(resourcesText(last)), HarmKind::Leak, guardsData(last));
     }
 
-    void noteRunningGroups(bool shutsOutOthers) {
+    /// Adds a harm if the login takes away its own permission to change ACLs. The address under which the brokers see
+    /// it is not known, so it may be any that an ACL names.
+    void noteLockOut() {
+        const QString principal = ownPrincipal(m_context.cluster().config);
+        if (principal.isEmpty())
+            return;
+        const Question question{principal, {}, AclResource::Cluster, kClusterName};
+        QStringList hosts{QString()};
+        for (const auto* evaluator : {&m_before, &m_after})
+            hosts += evaluator->decide(question, AclOperation::Alter).hostsThatDiffer;
+        hosts.removeDuplicates();
+        hosts.removeIf([&](const QString& host) {
+            const Question fromHost{principal, host, question.resource, question.name};
+            return !m_before.allows(fromHost, AclOperation::Alter) || m_after.allows(fromHost, AclOperation::Alter);
+        });
+        if (hosts.isEmpty())
+            return;
+        const QString who = hosts.first().isEmpty()
+                                ? Text::tr("You are connected as %1 and would lose permission to change ACLs, unless "
+                                           "that is a super user.")
+                                      .arg(shown(principal))
+                                : Text::tr("You are connected as %1 and would lose permission to change ACLs from %2, "
+                                           "unless that is a super user.")
+                                      .arg(shown(principal), shown(changes::someOf(hosts)));
+        m_plan.harms.append({HarmKind::Lockout, who});
+        m_plan.undoText = Text::tr("Only a super user, or another user who may change ACLs, can undo this.");
+        m_plan.safety = operations::Safety::Destructive; // The user may have no way back.
+    }
+
+private:
+    /// An undo only brings back what was there, so it is warned of but never refused.
+    void note(const QString& text, HarmKind kind, bool isHarm) {
+        if (isHarm && !m_change.isUndo)
+            m_plan.harms.append({kind, text});
+        else
+            m_plan.warnings.append(text);
+    }
+
+    /// Returns whether any group can stop.
+    bool noteRunningGroups(bool shutsOutOthers) {
         QStringList suspects;
         const auto suspect = [&suspects](const QList<AclRule>& rules, AclPermission permission) {
             for (const auto& rule : rules)
                 if (rule.permission == permission &&
                     (rule.resource == AclResource::Topic || rule.resource == AclResource::Group) &&
-                    (includes(rule, AclOperation::Read) || includes(rule, AclOperation::Describe)))
+                    (includes(rule, AclOperation::Read) || includes(rule, AclOperation::Write) ||
+                     includes(rule, AclOperation::Describe)))
                     suspects.append(hasWildcards(rule.principal) ? kAnyUser : rule.principal);
         };
         suspect(m_change.removed, AclPermission::Allow);
@@ -149,24 +206,9 @@ public:
         suspects.removeDuplicates();
         if (!suspects.isEmpty())
             noteStoppedGroups(m_before, m_after, suspects, m_context, m_plan);
+        return std::ranges::count(m_plan.affected, operations::Affected::Kind::Group, &operations::Affected::kind) > 0;
     }
 
-    /// Adds a harm if the login takes away its own permission to change ACLs.
-    void noteLockOut() {
-        const QString user = changes::principalOf(m_context.cluster().config);
-        const Question question{u"User:"_s + user, {}, AclResource::Cluster, kClusterName};
-        if (user.isEmpty() || !m_before.allows(question, AclOperation::Alter) ||
-            m_after.allows(question, AclOperation::Alter))
-            return;
-        m_plan.harms.append({operations::HarmKind::Lockout,
-                             Text::tr("You are connected as %1 and would lose permission to change ACLs, unless that "
-                                      "is a super user.")
-                                 .arg(shown(question.principal))});
-        m_plan.undoText = Text::tr("Only a super user, or another user who may change ACLs, can undo this.");
-        m_plan.safety = operations::Safety::Destructive; // The user may have no way back.
-    }
-
-private:
     void noteUnmatchedPrefixes() {
         QStringList unmatched;
         for (const auto& rule : m_change.added)
@@ -178,10 +220,13 @@ private:
             m_plan.consequences.append(Text::tr("No existing resource matches %1.").arg(changes::someOf(unmatched)));
     }
 
-    /// Words the resources of those rules that cover a name for which `others` has no ACL.
-    [[nodiscard]] QString onlyCoveredBy(const QList<AclRule>& rules, const Evaluator& others) const {
+    /// One rule for each pattern that covers a name for which `others` has no ACL. The list is empty where that cannot
+    /// matter, because the brokers are known to deny by default.
+    [[nodiscard]] QList<AclRule> onlyCovering(const QList<AclRule>& rules, const Evaluator& others) const {
+        if (others.settings().allowsEveryone == false)
+            return {};
         QSet<QString> seen;
-        QStringList resources;
+        QList<AclRule> found;
         for (const auto& rule : rules) {
             const QString text = resourceText(rule);
             if (seen.contains(text))
@@ -191,9 +236,18 @@ private:
             if (std::ranges::any_of(isPattern ? namesCoveredBy(rule, m_known.of(rule.resource))
                                               : QStringList{rule.name},
                                     [&](const QString& name) { return others.nothingWritten(rule.resource, name); }))
-                resources.append(text);
+                found.append(rule);
         }
-        return changes::someOf(resources);
+        return found;
+    }
+
+    /// Whether one of the rules is for the cluster, or for a topic that may exist.
+    [[nodiscard]] bool guardsData(const QList<AclRule>& rules) const {
+        return std::ranges::any_of(rules, [this](const AclRule& rule) {
+            return rule.resource == AclResource::Cluster ||
+                   (rule.resource == AclResource::Topic && (!namesCoveredBy(rule, m_known.topics, 1).isEmpty() ||
+                                                            !changes::topicVisibility(m_context).isExact()));
+        });
     }
 
     const AclTransition& m_change;
@@ -230,7 +284,7 @@ Result<void> describeConsequences(const AclTransition& change, bool warnsOfClien
     }
     consequences.describeEffects();
     consequences.noteHiddenNames();
-    consequences.noteRunningGroups(consequences.noteFirstRules());
+    consequences.noteFirstRules();
     consequences.noteLastRules();
     if (providers::providerOf(context).name().isEmpty()) // A provider's token keeps the right to change ACLs.
         consequences.noteLockOut();

@@ -15,6 +15,7 @@ struct AclTransition {
     QList<client::AclRule> removed;
     QList<client::AclRule> before; ///< All ACLs of the cluster.
     QList<client::AclRule> after;
+    bool isUndo = false;
 };
 
 /// Fills in the headline, the consequences and who is affected, and adds warnings and harms. If `warnsOfClients` is

@@ -177,11 +177,12 @@ Result<operations::Change> makeImportAcls(const operations::Arguments& arguments
     for (auto& [rule, row] : rows) {
         if (existing.contains(rule))
             continue;
-        rule.principal = rule.principal.trimmed();
+        rule.principal = principalOf(rule.principal);
         rule.name = rule.name.trimmed();
         rule.host = rule.host.trimmed();
-        if (const auto usable = admitted(rule, dialect); !usable)
-            return badAclRow(row, usable.error().why);
+        // The file may be an export, so a correction would give access which nobody had.
+        if (const QString why = whyIneffective(rule, dialect); !why.isEmpty())
+            return badAclRow(row, why);
         change.add.append(rule);
     }
     if (change.add.isEmpty())

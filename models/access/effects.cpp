@@ -28,6 +28,11 @@ QList<AclRule> difference(QList<AclRule> before, QList<AclRule> after) {
     return all;
 }
 
+/// No topic has a star in its name, so nobody gains or loses anything by such a rule.
+bool namesNoTopic(const AclRule& rule) {
+    return rule.resource == AclResource::Topic && rule.name.contains(u'*') && !isWildcard(rule) && !rule.isGlob;
+}
+
 /// What is asked about one principal and one type of resource.
 struct Reach {
     QSet<QString> names;
@@ -51,8 +56,12 @@ QHash<QString, Reach> reachOf(const QList<AclRule>& touched, AclResource resourc
     QHash<QString, Reach> all;
     for (const auto& rule : touched) {
         Reach& reach = all[rule.principal];
-        for (const auto& name : namesCoveredBy(rule, existing))
+        const QStringList covered = namesCoveredBy(rule, existing);
+        for (const auto& name : covered)
             reach.names.insert(name);
+        // Kafka lists no transactional IDs, and groups come and go. Such a pattern stands for its own names.
+        if (covered.isEmpty())
+            reach.names.insert(isWildcard(rule) ? rule.name : QString(rule.name + u'*'));
         reach.hosts.insert(rule.host == kWildcard ? QString() : rule.host);
         for (const auto operation : operationsOf(resource))
             if (!reach.operations.contains(operation) && includes(rule, operation))
@@ -206,7 +215,8 @@ QList<Effect> effectsOf(const QList<AclRule>& before, const QList<AclRule>& afte
                         const AuthorizerSettings& settings) {
     QMap<AclResource, QList<AclRule>> touched;
     for (const auto& rule : difference(before, after))
-        touched[rule.resource].append(rule);
+        if (!namesNoTopic(rule))
+            touched[rule.resource].append(rule);
     const Evaluator old(before, settings);
     const Evaluator fresh(after, settings);
     EffectFinder finder(old, fresh, known);

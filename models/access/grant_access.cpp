@@ -106,6 +106,8 @@ Result<Plan> GrantAccess::plan(operations::Context& context) const {
     plan.warnings = review.warnings;
     if (review.aclPlan) {
         plan.harms = review.aclPlan->harms;
+        for (const auto& harm : std::as_const(plan.harms))
+            plan.warnings.removeOne(harm.text);
         plan.safety = review.aclPlan->safety;
     }
     for (const auto& step : review.steps)

@@ -3,6 +3,7 @@
 #include "models/access/access_reads.h"
 #include "models/access/text.h"
 #include "models/changes/cluster_reads.h"
+#include "models/operations/harm.h"
 #include "models/providers/provider_admin.h"
 
 namespace models::access {
@@ -236,7 +237,7 @@ Result<GrantReview> reviewGrant(const GrantRequest& request, operations::Context
         review.acls = {.add = decision.add.native, .remove = {}, .addSimple = decision.add.simple};
         if (!decision.add.isEmpty()) {
             review.aclPlan = TRY(planAcls(review.acls, context, false));
-            review.warnings += review.aclPlan->warnings;
+            review.warnings += operations::textsOf(review.aclPlan->harms) + review.aclPlan->warnings;
         }
     }
     for (const auto& step : job) {

@@ -5,6 +5,7 @@
 #include "models/access/broker_security.h"
 #include "models/access/text.h"
 #include "models/changes/cluster_reads.h"
+#include "models/changes/name_patterns.h"
 #include "models/wire/admin_client.h"
 
 #include <future>
@@ -81,8 +82,20 @@ QList<QList<GroupWork>> readRunningWork(const Evaluator& evaluator, const QStrin
     return all;
 }
 
+/// Whether the principal can no longer write one of the internal topics of the group's Streams application.
+bool losesOwnTopic(const Evaluator& before, const Evaluator& after, const QString& principal, const GroupWork& work,
+                   const QStringList& streamsTopics) {
+    const QString prefix = work.group + u'-';
+    return std::ranges::any_of(streamsTopics, [&](const QString& topic) {
+        const Question question{principal, work.host, AclResource::Topic, topic};
+        return topic.startsWith(prefix) && before.allows(question, AclOperation::Write) &&
+               !after.allows(question, AclOperation::Write);
+    });
+}
+
 /// Says under which logins the group stops. It is empty if the change takes nothing from any of them.
-QString effectOnGroup(const Evaluator& before, const Evaluator& after, const QList<GroupWork>& all) {
+QString effectOnGroup(const Evaluator& before, const Evaluator& after, const QList<GroupWork>& all,
+                      const QStringList& streamsTopics) {
     QStringList losing;
     QStringList keeping;
     for (const auto& work : all) {
@@ -92,9 +105,13 @@ QString effectOnGroup(const Evaluator& before, const Evaluator& after, const QLi
             for (const auto& topic : work.topics)
                 principals += after.principalsOn(AclResource::Topic, topic);
         }
-        for (const auto& principal : std::as_const(principals))
-            if (mayDo(before, principal, work))
-                (mayDo(after, principal, work) ? keeping : losing).append(principal);
+        for (const auto& principal : std::as_const(principals)) {
+            if (!mayDo(before, principal, work))
+                continue;
+            const bool stops =
+                !mayDo(after, principal, work) || losesOwnTopic(before, after, principal, work, streamsTopics);
+            (stops ? losing : keeping).append(principal);
+        }
     }
     if (losing.isEmpty())
         return {};
@@ -178,11 +195,15 @@ void noteStoppedGroups(const Evaluator& before, const Evaluator& after, const QS
                        operations::Context& context, Plan& plan) {
     const Evaluator openBefore = openUnlessKnown(before);
     const Evaluator openAfter = openUnlessKnown(after);
+    QStringList streamsTopics;
+    for (const auto& topic : changes::metadataOf(context).value_or(client::ClusterMetadata()).topics)
+        if (changes::hasStreamsSuffix(topic.name))
+            streamsTopics.append(topic.name);
     QMap<QString, QString> effects;
     for (const auto& work : readRunningWork(openBefore, suspects, context, plan)) {
-        QString effect = effectOnGroup(before, after, work);
+        QString effect = effectOnGroup(before, after, work, streamsTopics);
         if (effect.isEmpty() && !before.settings().allowsEveryone)
-            effect = effectOnGroup(openBefore, openAfter, work);
+            effect = effectOnGroup(openBefore, openAfter, work, streamsTopics);
         if (!effect.isEmpty())
             effects.insert(work.first().group, effect);
     }

@@ -97,10 +97,11 @@ QStringList namesAskedAbout(const Evaluator& evaluator, const Question& question
     if (!mayBePattern(asked) || existing.contains(asked))
         return {asked};
     QStringList names = existing;
+    const QString glob = asked.contains(u'*') ? asked : QString(asked + u'*');
+    const QString ending = glob.sliced(glob.indexOf(u'*')).replace(u'*', kStandIn); // Any prefix can go on with it.
     for (const auto& rule : evaluator.rules())
         if (rule.resource == question.resource && !rule.name.contains(u'*'))
-            names.append(rule.pattern == client::AclPattern::Prefixed ? QString(rule.name + kStandIn) : rule.name);
-    const QString glob = asked.contains(u'*') ? asked : QString(asked + u'*');
+            names.append(rule.pattern == client::AclPattern::Prefixed ? QString(rule.name + ending) : rule.name);
     names.removeIf([&glob](const QString& name) { return !matchesGlob(glob, name, true); });
     if (glob != asked && (names.isEmpty() || names.contains(asked)))
         return {asked};

@@ -89,7 +89,7 @@ private slots:
         QCOMPARE(
             plan->command,
             u"kafka-acls.sh --bootstrap-server a:1 --remove --allow-principal User:a --operation Read --topic '*' --force"_s);
-        QVERIFY(applied(*plan)->seen);
+        QVERIFY(applied(withHarmsAllowed(*plan))->seen); // It is the last ACL for payments.
         QVERIFY(applied(*planned(plan->undo))->seen);
         QCOMPARE(m_cluster->rules.size(), 2);
     }
@@ -226,11 +226,13 @@ private slots:
                             AclOperation::Alter,  AclPermission::Allow};
         auto all = alter;
         all.operation = AclOperation::All;
-        m_cluster->rules = {alter};
+        auto ofOther = alter;
+        ofOther.principal = u"User:carol"_s;
+        m_cluster->rules = {alter, ofOther};
         QCOMPARE(kindsOf(planned(AlterAcls{{}, {alter}})->harms), QList{operations::HarmKind::Lockout});
         QVERIFY(planned(AlterAcls{{}, {alter}})->undoText.startsWith(u"Only a super user"_s));
         QCOMPARE(planned(AlterAcls{{}, {alter}})->typeToConfirm, u"User:bob"_s);
-        m_cluster->rules = {alter, all};
+        m_cluster->rules = {alter, all, ofOther};
         QVERIFY(planned(AlterAcls{{}, {alter}})->harms.isEmpty());
 
         m_rig->cluster.config.properties = {{u"security.protocol"_s, u"SASL_SSL"_s},

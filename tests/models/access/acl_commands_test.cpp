@@ -16,6 +16,22 @@ void registerOperations(operations::Registry& registry);
 using namespace models;
 using namespace Qt::StringLiterals;
 
+namespace {
+
+struct ClusterThatDeniesByDefault : tests::RuledCluster {
+    Result<client::ClusterMetadata> metadata() override {
+        auto metadata = RuledCluster::metadata();
+        metadata->brokers.emplaceBack().id = 1;
+        return metadata;
+    }
+    Result<QList<client::ConfigEntry>> configs(const client::ConfigResource&) override {
+        return QList<client::ConfigEntry>{
+            {.name = u"allow.everyone.if.no.acl.found"_s, .value = u"false"_s, .synonyms = {}}};
+    }
+};
+
+} // namespace
+
 class AclCommandsTest : public QObject {
     Q_OBJECT
     using Given = tests::OperationRig::Given;
@@ -34,7 +50,7 @@ class AclCommandsTest : public QObject {
 private slots:
     void init() {
         m_rig = std::make_unique<tests::OperationRig>(client::ClientConfig{u"a:1"_s, {}, {}});
-        m_cluster = std::make_shared<tests::RuledCluster>();
+        m_cluster = std::make_shared<ClusterThatDeniesByDefault>();
         m_rig->provide<wire::AdminClient>(m_cluster);
         models::access::registerOperations(m_rig->registry);
     }

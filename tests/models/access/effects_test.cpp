@@ -100,6 +100,20 @@ private slots:
         QCOMPARE(effects.size(), 1);
         QCOMPARE(effects[0].names, QStringList{u"not.yet"_s});
     }
+    void aPatternWithoutKnownNamesIsStillALoss() {
+        auto rule = allow(u"User:a"_s, AclOperation::Write, u"tx-"_s, AclPattern::Prefixed);
+        rule.resource = AclResource::TransactionalId;
+        QCOMPARE(sentencesOf(effectsOf({rule}, {}, kKnown), 3),
+                 QStringList{u"User:a loses Write on TransactionalId tx-*."_s});
+        auto all = rule;
+        all.name = u"*"_s;
+        all.pattern = AclPattern::Literal;
+        QCOMPARE(effectsOf({all}, {}, kKnown).size(), 1);
+        QVERIFY(effectsOf({all, rule}, {all}, kKnown).isEmpty());
+    }
+    void anAclForAnImpossibleTopicIsNoLoss() {
+        QVERIFY(effectsOf({allow(u"User:a"_s, AclOperation::Read, u"pay*"_s)}, {}, kKnown).isEmpty());
+    }
     void sentencesAreFewAndPlain() {
         QList<AclRule> rules;
         for (const auto operation : {AclOperation::Read, AclOperation::Delete})

@@ -74,12 +74,8 @@ class GrantTest : public QObject {
             all.append(nameOf(step.before) + u'>' + nameOf(step.after));
         return all.join(u", "_s);
     }
-    QString warningsOfAdding(const QString& topic, bool isPrefix = false) {
-        return m_rig
-            ->plan("acl add", {{"principal", "alice"},
-                               {"topic", topic},
-                               {"operation", "Read"},
-                               {"prefixed", isPrefix ? "true" : "false"}})
+    QString warningsOfAdding(const QString& topic) {
+        return m_rig->plan("acl add", {{"principal", "alice"}, {"topic", topic}, {"operation", "Read"}})
             .value()
             .warnings.join(u'\n');
     }
@@ -168,9 +164,11 @@ private slots:
     void theFirstAclMayLockOthersOut() {
         m_cluster->settings.insert(u"allow.everyone.if.no.acl.found"_s, u"true"_s);
         const auto plan = m_rig->plan(GrantAccess{m_reader}).value();
-        QVERIFY(plan.warnings.join(u' ').contains(u"so everyone else loses access"));
+        QVERIFY(plan.harms.value(0).text.contains(u"so everyone else loses access"));
+        QVERIFY(review(m_reader).warnings.contains(plan.harms.first().text));
         QVERIFY(std::ranges::any_of(plan.affected, &operations::Affected::isHarmed));
-        QVERIFY(warningsOfAdding(u"ord"_s, true).contains(u"so everyone else loses access"));
+        const tests::OperationRig::Given prefix{{"principal", "alice"}, {"topic", "ord*"}, {"operation", "Read"}};
+        QCOMPARE(m_rig->plan("acl add", prefix).value().harms.size(), 1);
         m_cluster->settings.clear();
         QVERIFY(review(m_reader).warnings.join(u' ').contains(u"If the brokers run with"));
         QVERIFY(verdicts(m_reader).startsWith(u"no login>not known"));

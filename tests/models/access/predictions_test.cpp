@@ -4,6 +4,7 @@
 #include "models/access/alter_acls.h"
 #include "models/access/broker_security.h"
 #include "models/access/who_may.h"
+#include "models/operations/harm.h"
 #include "tests/support/operation_rig.h"
 #include "tests/support/ruled_cluster.h"
 #include "tests/support/test_registry.h"
@@ -34,6 +35,8 @@ struct ClusterWithGroup : tests::RuledCluster {
     Result<client::ClusterMetadata> metadata() override {
         auto metadata = RuledCluster::metadata();
         metadata->brokers.emplaceBack().id = 1;
+        for (const auto& name : {u"billing-totals-changelog"_s, u"other-totals-changelog"_s})
+            metadata->topics.emplaceBack().name = name;
         return metadata;
     }
     Result<QList<client::ConfigEntry>> configs(const client::ConfigResource&) override {
@@ -71,6 +74,15 @@ AclRule asDenial(AclRule rule, const QString& host = u"*"_s) {
     return rule;
 }
 
+AclRule onCluster(const QString& user, AclOperation operation, const QString& host = u"*"_s) {
+    return {AclResource::Cluster,
+            models::access::kClusterName,
+            client::AclPattern::Literal,
+            u"User:"_s + user,
+            host,
+            operation};
+}
+
 } // namespace
 
 class PredictionsTest : public QObject {
@@ -86,6 +98,14 @@ class PredictionsTest : public QObject {
             if (each.kind == operations::Affected::Kind::Group)
                 all.append(each.name + u": "_s + each.effect);
         return all.join(u'\n');
+    }
+
+    /// The words after --allow that the change needs.
+    QString harmsOf(const operations::Change& change) {
+        QStringList names;
+        for (const auto kind : kindsOf(m_rig->plan(change).value().harms))
+            names.append(nameOf(kind));
+        return names.join(u' ');
     }
 
 private slots:
@@ -163,10 +183,10 @@ private slots:
     }
 
     void aRightOnTheClusterDeletesEveryTopic() {
-        auto onCluster = readRule(u"a"_s, models::access::kClusterName, AclResource::Cluster);
         auto denial = asDenial(readRule(u"a"_s, u"orders"_s));
-        onCluster.operation = denial.operation = AclOperation::All;
-        const models::access::Evaluator evaluator({onCluster, denial, readRule(u"b"_s, u"orders"_s)});
+        denial.operation = AclOperation::All;
+        const models::access::Evaluator evaluator(
+            {onCluster(u"a"_s, AclOperation::All), denial, readRule(u"b"_s, u"orders"_s)});
         QVERIFY(evaluator.allows({u"User:a"_s, {}, AclResource::Topic, u"orders"_s}, AclOperation::Delete));
         const auto all =
             accessTo(evaluator, {{}, {}, AclResource::Topic, u"other"_s}, {u"other"_s}, AclOperation::Delete);
@@ -174,13 +194,39 @@ private slots:
     }
 
     void theLastAclMayOpenATopic() {
-        m_cluster->rules = {readRule(u"a"_s, u"orders"_s)};
-        const auto warns = [this] {
-            return m_rig->plan(AlterAcls{{}, m_cluster->rules}).value().warnings.join(u' ').contains(u"everyone gains");
-        };
-        QVERIFY(!warns());
+        m_cluster->rules = {readRule(u"a"_s, u"orders"_s), onCluster(u"a"_s, AclOperation::Describe),
+                            readRule(u"a"_s, u"deleted"_s)};
+        const auto removal = [this](int place) { return AlterAcls{{}, {m_cluster->rules[place]}}; };
+        QCOMPARE(harmsOf(removal(0)), QString());
+        for (const auto& value : {std::optional(u"true"_s), std::optional<QString>()}) {
+            m_cluster->allowsEveryone = value;
+            QCOMPARE(harmsOf(removal(0)), u"leak"_s);
+            QCOMPARE(harmsOf(removal(1)), u"leak"_s);
+            QCOMPARE(harmsOf(removal(2)), QString());
+        }
+    }
+
+    void theFirstAclMayLockOthersOut() {
+        const AlterAcls unread{{readRule(u"a"_s, u"orders"_s)}, {}};
+        const AlterAcls read{{readRule(u"a"_s, u"payments"_s)}, {}};
+        const AlterAcls cluster{{onCluster(u"a"_s, AclOperation::IdempotentWrite)}, {}};
+        QCOMPARE(harmsOf(unread) + harmsOf(read) + harmsOf(cluster), QString());
+        m_cluster->allowsEveryone = u"true"_s;
+        QCOMPARE(harmsOf(unread), u"lockout"_s);
         m_cluster->allowsEveryone.reset();
-        QVERIFY(warns());
+        QCOMPARE(harmsOf(read), u"lockout"_s);
+        QCOMPARE(harmsOf(cluster), u"lockout"_s);
+        QVERIFY(m_rig->run(unread).value().seen);
+        QVERIFY(m_rig->undo().value().seen); // It deletes the last ACL, but the topic was as open before.
+    }
+
+    void aConnectionWithoutLoginCanLockItselfOut() {
+        for (const auto& host : {u"*"_s, u"10.0.0.7"_s}) {
+            m_cluster->rules = {onCluster(u"ANONYMOUS"_s, AclOperation::Alter, host)};
+            QCOMPARE(harmsOf(AlterAcls{{}, m_cluster->rules}), u"lockout"_s);
+            QCOMPARE(harmsOf(AlterAcls{{asDenial(m_cluster->rules.first(), u"10.0.0.7"_s)}, {}}), u"lockout"_s);
+            QCOMPARE(harmsOf(AlterAcls{{onCluster(u"*"_s, AclOperation::All)}, m_cluster->rules}), QString());
+        }
     }
 
     void whatWasCorrectedIsRemovedWithTheSameWords() {
@@ -223,6 +269,19 @@ private slots:
                  u"billing: It is running, and will stop if it logs in as User:a."_s);
     }
 
+    void aStreamsApplicationNeedsToWriteItsOwnTopics() {
+        const auto writing = [](const QString& name) {
+            auto rule = asPrefix(readRule(u"a"_s, name));
+            rule.operation = AclOperation::Write;
+            return rule;
+        };
+        m_cluster->rules = {readRule(u"a"_s, u"payments"_s), readRule(u"a"_s, u"billing"_s, AclResource::Group),
+                            writing(u"billing-"_s), writing(u"other-"_s)};
+        QVERIFY(fateOfGroup(AlterAcls{{}, {writing(u"billing-"_s)}}).contains(u"will stop"));
+        QVERIFY(fateOfGroup(AlterAcls{{asDenial(writing(u"billing-"_s))}, {}}).contains(u"will stop"));
+        QCOMPARE(fateOfGroup(AlterAcls{{}, {writing(u"other-"_s)}}), QString());
+    }
+
     void theFirstAclStopsTheGroupsOfOthers() {
         const AlterAcls first{{readRule(u"a"_s, u"payments"_s)}, {}};
         QCOMPARE(fateOfGroup(first), QString());
@@ -245,6 +304,9 @@ private slots:
                      u"Read: everyone (only pay.public), User:all, User:eu (only pay.eu), "
                      "User:later (only new names in pay.asia*), but not User:guest\nWrite: nobody"_s);
         }
+        const models::access::Question ending{{}, {}, AclResource::Topic, u"*.eu"_s};
+        QVERIFY(whoMay(evaluator, ending, namesAskedAbout(evaluator, ending, {}))
+                    .contains(u"User:later (only new names in pay.asia*.eu)"));
         m_cluster->rules = rules;
         const auto answer = toJson(m_rig->query("acl check", {{"topic", "pay.*"}, {"operation", "Read"}}).value());
         QStringList principals;
@@ -305,15 +367,19 @@ private slots:
         const auto added = [this](const QString& text) {
             return m_rig->plan("acl import", {{"file", text}}).value().change.as<AlterAcls>()->add;
         };
-        for (const QString& text : QStringList{with(u","_s, u";"_s), with(u","_s, u"\t"_s), with(u","_s, u" , "_s),
-                                               with(u"\n"_s, u"\r\n\r\n"_s), with(u"\n"_s, u"\r"_s), plain.toLower(),
-                                               QChar(0xFEFF) + plain, u"Our ACLs,,\n"_s + plain, plain + plain})
+        for (const QString& text :
+             QStringList{with(u","_s, u";"_s), with(u","_s, u"\t"_s), with(u","_s, u" , "_s),
+                         with(u"\n"_s, u"\r\n\r\n"_s), with(u"\n"_s, u"\r"_s), plain.toLower().remove(u"user:"_s),
+                         QChar(0xFEFF) + plain, u"Our ACLs,,\n"_s + plain, plain + plain})
             QCOMPARE(added(text), added(plain));
         const auto refusal = [this](const QString& text) {
             return m_rig->change("acl import", {{"file", text}}).error().why;
         };
         QVERIFY(refusal(with(u",*"_s, u",localhost"_s)).startsWith(u"in row 2, “localhost” matches no client"));
         QVERIFY(refusal(with(u"WRITE"_s, u"READ"_s)).contains(u"Read does not apply"));
+        // An export may have ACLs that match nobody. Corrected, they would give access.
+        QVERIFY(refusal(with(u"PREFIXED,tx-"_s, u"LITERAL,tx-*"_s)).contains(u"“tx-*” matches nothing"));
+        QVERIFY(refusal(with(u"User:"_s, u"user:"_s)).contains(u"as User:a"));
         QVERIFY(refusal(with(u"ALLOW"_s, u"YES"_s)).contains(u"DENY, ALLOW"));
         QVERIFY(refusal(with(u"Host"_s, u"Hots"_s)).contains(u"Host is missing"));
     }
