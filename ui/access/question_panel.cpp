@@ -33,6 +33,14 @@ QString article(AclResource resource) {
     return {};
 }
 
+/// An address or a subnet as Kafka writes it, or an empty text for any host.
+models::Result<QString> askedHost(const QString& typed) {
+    const QString host = typed.trimmed();
+    if (host.isEmpty() || host == models::access::kWildcard)
+        return QString();
+    return models::access::admittedHost(host, {.honorsSubnets = true});
+}
+
 } // namespace
 
 QuestionPanel::QuestionPanel(QWidget* parent)
@@ -127,7 +135,7 @@ void QuestionPanel::setQuestion(const Question& question) {
 Question QuestionPanel::question() const {
     Question question;
     question.principal = models::access::clientPrincipal(m_principal->text());
-    question.host = m_host->text().trimmed();
+    question.host = askedHost(m_host->text()).value_or(m_host->text().trimmed());
     question.resource = static_cast<AclResource>(m_resource->currentData().toInt());
     question.name = question.resource == AclResource::Cluster ? models::access::kClusterName : m_name->text();
     return question;
@@ -156,7 +164,7 @@ void QuestionPanel::reevaluate() {
     const Question asked = question();
     m_names = namesAskedAbout(m_evaluator, asked, m_known.of(asked.resource));
     m_decisions.clear();
-    if (isAsked())
+    if (isAsked() && askedHost(asked.host))
         for (const auto operation : models::access::operationsOf(asked.resource))
             m_decisions.append(leastAccessTo(m_evaluator, asked, m_names, operation).decision);
     m_strip->setVisible(!m_decisions.isEmpty());
@@ -169,7 +177,8 @@ void QuestionPanel::tell() {
     const auto* decision = m_strip->current();
     const auto asked = question();
     const bool isSuperUser = m_superUsers && m_superUsers->contains(asked.principal);
-    const auto note = isAsked() && !isSuperUser ? groupNote(m_evaluator, asked) : models::access::GroupNote();
+    const auto host = askedHost(asked.host);
+    const auto note = isAsked() && host && !isSuperUser ? groupNote(m_evaluator, asked) : models::access::GroupNote();
     m_groupNote->setText(note.text);
     m_groupNote->setInk(note.isWarning ? theme::Ink::Warn : theme::Ink::Secondary);
     m_groupNote->setVisible(!note.text.isEmpty());
@@ -177,6 +186,8 @@ void QuestionPanel::tell() {
     if (asked.name.isEmpty())
         m_sentence->setText(tr("Enter a name, or a pattern such as orders.*, to see who is allowed to use it. Add a "
                                "principal to see which ACL decides."));
+    else if (!host)
+        m_sentence->setText(tr("Check the host: %1.").arg(host.error().why));
     else if (!isAsked() || decision == nullptr)
         m_sentence->setText(whoMay(m_evaluator, asked, m_names));
     else if (isSuperUser)

@@ -51,6 +51,16 @@ bool showsText(const QWidget& in, const QString& text) {
     });
 }
 
+/// The test's cluster does not say that it denies by default, so deleting a topic's last ACL is a possible leak.
+bool allowLeak(QWidget& plan) {
+    for (auto* box : plan.findChildren<QCheckBox*>())
+        if (box->text() == u"Allow this data to be exposed") {
+            box->setChecked(true);
+            return true;
+        }
+    return false;
+}
+
 /// A connected session without a cluster, the rules of a made-up one, and the page.
 struct Rig {
     QTemporaryDir directory;
@@ -242,7 +252,7 @@ private slots:
         QTRY_VERIFY(dialogOver(rig.window));
         auto* plan = dialogOver(rig.window);
         rig.context.posted.clear();
-        QVERIFY(press(*plan, u"Delete ACL"_s));
+        QVERIFY(allowLeak(*plan) && press(*plan, u"Delete ACL"_s));
         QTRY_VERIFY(rig.cluster->acls()->isEmpty());
         QTRY_VERIFY(!rig.context.posted.isEmpty());
         QCOMPARE(rig.context.posted.last().actionText, u"Undo"_s);
@@ -264,6 +274,19 @@ private slots:
         fieldNamed<QLineEdit>(*form, u"Host"_s)->setText(u"127.0.0.1"_s);
         QVERIFY(press(*form, u"Show the plan"_s));
         QTRY_VERIFY(dialogOver(rig.window) && dialogOver(rig.window)->accessibleName() == u"Add ACL for User:alice"_s);
+    }
+
+    void aHostIsAskedAboutAsKafkaWritesIt() {
+        Rig rig;
+        auto denial = topicRule(u"User:a"_s, AclOperation::Read, u"orders"_s, AclPattern::Literal, AclPermission::Deny);
+        denial.host = u"127.0.0.1"_s;
+        rig.cluster->rules = {topicRule(u"User:a"_s, AclOperation::Read, u"orders"_s), denial};
+        QVERIFY(rig.show());
+        auto* panel = rig.page->findChild<ui::access::QuestionPanel*>();
+        panel->setQuestion({u"User:a"_s, u"/127.0.0.1"_s, AclResource::Topic, u"orders"_s});
+        QVERIFY2(panel->answer().startsWith(u"Read from 127.0.0.1 is denied"), qPrintable(panel->answer()));
+        fieldNamed<QLineEdit>(*panel, u"Host"_s)->setText(u"localhost"_s);
+        QVERIFY(panel->decisions().isEmpty() && panel->answer().contains(u"IP address"));
     }
 
     void theListedAclsAreExported() {
@@ -423,7 +446,7 @@ private slots:
         table->selectAll();
         QVERIFY(trigger(rig.context, "access.delete"));
         QTRY_VERIFY(dialogOver(rig.window));
-        QVERIFY(press(*dialogOver(rig.window), u"Delete ACLs"_s));
+        QVERIFY(allowLeak(*dialogOver(rig.window)) && press(*dialogOver(rig.window), u"Delete ACLs"_s));
         QTRY_VERIFY(rig.cluster->acls()->isEmpty());
     }
 
