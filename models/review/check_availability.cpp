@@ -68,27 +68,46 @@ Fix fixOnTopics(const ReplicatedTopics& topics, QStringView setting, const QStri
             Text::tr("Change settings"), changes::makeBatch(all)};
 }
 
-/// Adds replicas, and lowers min.insync.replicas where it would still require all of them.
+/// Whether new replicas of the topics catch up within seconds, which a producer outlasts by retrying.
+bool isCopiedQuickly(const Facts& facts, const ReplicatedTopics& topics) {
+    constexpr qint64 kSecondsMax = 5;
+    qint64 bytes = 0;
+    for (const auto& topic : topics)
+        for (const auto& partition : topic.settled) {
+            const qint64 size = facts.logs.value({topic.name, partition.partition}).bytes;
+            if (size < 0)
+                return false;
+            bytes += size;
+        }
+    return bytes <= kSecondsMax * maintenance::kUsualThrottle;
+}
+
+/// Adds replicas, and lowers min.insync.replicas where it would block writes. Kafka caps that setting at the number of
+/// replicas, but counts the new ones as soon as they begin to copy.
 Fix fixByAddingReplicas(const Facts& facts, const ReplicatedTopics& topics) {
     const auto brokers = static_cast<int>(facts.metadata.brokers.size());
-    if (brokers < 2)
+    const int usual = std::min(kSafeReplicas, static_cast<int>(allBrokersOf(facts).size()));
+    if (usual < 2)
         return {Text::tr("Start more brokers, and then add replicas.")};
-    const int usual = std::min(kSafeReplicas, brokers);
+    if (brokers < usual)
+        return {Text::tr("Start the brokers that are down, and then add replicas.")};
+    const auto movable = replicatedWhere(topics, &ReplicatedTopic::canMove);
+    const bool mayBlockWrites = isCopiedQuickly(facts, movable);
     QList<operations::Change> all;
     QMap<int, QStringList> byFactor;
     QStringList moving;
-    for (const auto& topic : replicatedWhere(topics, &ReplicatedTopic::canMove)) {
+    for (const auto& topic : movable) {
         const int factor = std::clamp(topic.most, usual, brokers);
         byFactor[factor].append(topic.name);
         moving.append(topic.name);
-        if (topic.minInSync >= factor)
-            all.append(minInSyncSetting(topic.name, factor - 1));
+        if (const int most = mayBlockWrites ? factor - 1 : std::min(factor - 1, topic.fewest); topic.minInSync > most)
+            all.append(minInSyncSetting(topic.name, most));
     }
     if (moving.isEmpty())
         return {Text::tr("Add replicas once every partition has a leader and none is moving.")};
     const QString sentence =
         all.isEmpty() ? Text::tr("Raise the replicas of %1 to %2.")
-                      : Text::tr("Raise the replicas of %1 to %2, and let writes go on without one of them.");
+                      : Text::tr("Raise the replicas of %1 to %2, and lower min.insync.replicas so that writes go on.");
     for (const auto& [factor, names] : byFactor.asKeyValueRange())
         all.append(maintenance::MovePartitions{maintenance::MovePartitions::Goal::ReplicationFactor, factor, names,
                                                maintenance::kUsualThrottle});
@@ -172,9 +191,19 @@ Fix fixByLoweringMinInSync(const ReplicatedTopics& topics) {
             Text::tr("Change settings"), changes::makeBatch(all)};
 }
 
+/// A lower default must not weaken the topics that have more replicas, or topics that are hidden.
+Fix fixByLoweringDefault(const Facts& facts, const ReplicatedTopics& tight, const ReplicatedTopics& all) {
+    const int fewest = std::ranges::min(tight, {}, &ReplicatedTopic::fewest).fewest;
+    const auto isWeakened = [fewest](const ReplicatedTopic& topic) { return topic.fewest > fewest; };
+    if (!facts.topicVisibility.isExact() ||
+        std::ranges::any_of(byOrigin(facts, all, kMinInSyncSetting).first, isWeakened))
+        return fixByLoweringMinInSync(tight);
+    return fixOnBrokers(kMinInSyncSetting, QString::number(fewest - 1));
+}
+
 Result<Checked> checkRoomToStop(const Facts& facts) {
-    const auto tight = replicatedWhere(TRY(topicsWithSetting(facts, kMinInSyncSetting)),
-                                       [](const auto& topic) { return topic.fewest > 1 && topic.lacksRoom(); });
+    const auto all = TRY(topicsWithSetting(facts, kMinInSyncSetting));
+    const auto tight = replicatedWhere(all, [](const auto& topic) { return topic.fewest > 1 && topic.lacksRoom(); });
     // Lowering the setting to 1 would trade the room for safety, so such a topic needs another replica.
     const auto needsReplica = [hasBrokers = allBrokersOf(facts).size() >= kSafeReplicas](const ReplicatedTopic& topic) {
         return hasBrokers && topic.fewest < kSafeReplicas;
@@ -187,15 +216,13 @@ Result<Checked> checkRoomToStop(const Facts& facts) {
     if (const auto topics = replicatedWhere(tight, needsReplica); !topics.isEmpty())
         add(topics, u"replicas"_s,
             Text::tr("Stopping one broker would block writes to %1: both replicas are required."),
-            facts.metadata.brokers.size() < kSafeReplicas ? Fix{Text::tr("Add a replica once three brokers are up.")}
-                                                          : fixByAddingReplicas(facts, topics));
+            fixByAddingReplicas(facts, topics));
     const auto [inheriting, own] =
         byOrigin(facts, replicatedWhere(tight, std::not_fn(needsReplica)), kMinInSyncSetting);
     if (!inheriting.isEmpty())
         add(inheriting, u"brokers"_s,
             Text::tr("Stopping one broker would block writes to %1: the brokers' min.insync.replicas is too high."),
-            fixOnBrokers(kMinInSyncSetting,
-                         QString::number(std::ranges::min(inheriting, {}, &ReplicatedTopic::fewest).fewest - 1)));
+            fixByLoweringDefault(facts, inheriting, all));
     if (!own.isEmpty())
         add(own, u"topics"_s,
             Text::tr("Stopping one broker would block writes to %1: min.insync.replicas is too high."),
@@ -219,11 +246,12 @@ Result<Checked> checkSafetyOfWrites(const Facts& facts) {
         Text::tr("While the followers lag, a write with acks=all is acknowledged by the leader alone.");
     Checked checked;
     if (!inheriting.isEmpty()) {
-        // A higher default must not block the topics that have fewer replicas, or topics that are hidden.
+        // A higher default must not block topics that have fewer replicas, including hidden ones and future ones.
+        const int newReplicas = facts.brokerSetting(u"default.replication.factor"_s).toInt();
         const auto suffers = [](const ReplicatedTopic& topic) {
             return topic.fewest < kSafeReplicas || topic.fewestInSync < kSafeMinInSync;
         };
-        const bool mayRaiseDefault = facts.topicVisibility.isExact() &&
+        const bool mayRaiseDefault = facts.topicVisibility.isExact() && newReplicas >= kSafeReplicas &&
                                      std::ranges::none_of(byOrigin(facts, all, kMinInSyncSetting).first, suffers);
         checked.findings.append(replicationFinding(
             inheriting,

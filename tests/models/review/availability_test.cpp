@@ -58,6 +58,20 @@ private slots:
         QCOMPARE(reported(cluster), QStringList{u"single-replica: a, b: topic set b min.insync.replicas=2; "
                                                 "partition set-replicas a b --replicas 3"_s});
     }
+    void writesGoOnWhileALargeTopicGetsReplicas() {
+        FactsBuilder cluster;
+        cluster.topic(u"a"_s, 1, 1).set(u"a"_s, m_minInSync, u"2"_s);
+        QCOMPARE(reported(cluster), QStringList{u"single-replica: a: partition set-replicas a --replicas 3"_s});
+        const QStringList lowered{u"single-replica: a: topic set a min.insync.replicas=1; "
+                                  "partition set-replicas a --replicas 3"_s};
+        QCOMPARE(reported(cluster.log({u"a"_s, 0}, {.start = 0, .end = 9, .bytes = 20'000'000'000})), lowered);
+        QCOMPARE(reported(cluster.log({u"a"_s, 0}, {.start = 0, .end = 9, .bytes = -1})), lowered);
+    }
+    void replicasAreNotAddedWhileTooFewBrokersAreUp() {
+        FactsBuilder cluster;
+        cluster.topic(u"a"_s, 1, 1).facts.metadata.brokers.removeLast();
+        QVERIFY(!cluster.findings(u"single-replica"_s).at(0).fix.change);
+    }
     void oneBrokerIsEnoughOnlyLocally() {
         FactsBuilder cluster(1);
         cluster.topic(u"a"_s, 3, 1);
@@ -83,9 +97,18 @@ private slots:
             (QStringList{u"min-insync-no-room:brokers: a, b: broker set all min.insync.replicas=2"_s,
                          u"unclean-election:brokers: a, b: broker set all unclean.leader.election.enable=false"_s}));
     }
+    void aDefaultIsNotLoweredUnderATopicWithMoreReplicas() {
+        FactsBuilder cluster(5);
+        inherit(cluster.topic(u"ledger"_s, 1, 5).topic(u"logs"_s), m_minInSync, u"3"_s);
+        QCOMPARE(reported(cluster),
+                 QStringList{u"min-insync-no-room:brokers: logs: topic set logs min.insync.replicas=2"_s});
+    }
     void aDefaultIsNotRaisedOverATopicWithTwoReplicas() {
         FactsBuilder cluster;
         inherit(cluster.topic(u"a"_s), m_minInSync, u"1"_s);
+        QCOMPARE(reported(cluster.setOnBrokers(u"default.replication.factor"_s, u"2"_s)),
+                 QStringList{u"min-insync-no-safety:brokers: a: topic set a min.insync.replicas=2"_s});
+        cluster.setOnBrokers(u"default.replication.factor"_s, u"3"_s);
         QCOMPARE(reported(cluster),
                  QStringList{u"min-insync-no-safety:brokers: a: broker set all min.insync.replicas=2"_s});
         inherit(cluster.topic(u"b"_s, 1, 2), m_minInSync, u"1"_s);
