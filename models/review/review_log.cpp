@@ -2,6 +2,7 @@
 
 #include "models/changes/batch_change.h"
 #include "models/changes/cluster_reads.h"
+#include "models/maintenance/move_partitions.h"
 #include "models/review/text.h"
 #include "models/store/database.h"
 
@@ -56,9 +57,16 @@ Result<QList<Finding>> readStoredFindings(store::Connection& connection, const Q
     return all;
 }
 
-/// The topic or group that a step changes. Its command names it after the noun and the verb.
-QString objectOfStep(const operations::Change& step) {
-    return step->commands().value(0).value(2);
+/// Removes the topics or the group for which `spares` returns true. The result is empty if nothing is left to do.
+operations::Change stepWithout(const operations::Change& step, const std::function<bool(const QString&)>& spares) {
+    const auto* move = step.as<maintenance::MovePartitions>();
+    if (move == nullptr) // Any other step changes one thing, which its command names after the noun and the verb.
+        return spares(step->commands().value(0).value(2)) ? operations::Change() : step;
+    auto rest = *move;
+    const qsizetype removed = rest.topics.removeIf(spares) + rest.targets.removeIf([&spares](const auto& target) {
+        return spares(target.key().topic);
+    });
+    return removed > 0 && rest.topics.isEmpty() && rest.targets.isEmpty() ? operations::Change() : rest;
 }
 
 /// A finding opens again when it touches something new. Its fix must then spare what the user chose to keep as it is.
@@ -68,12 +76,15 @@ void spareAccepted(Finding& finding, const Acceptance& acceptance) {
     const QSet<QString> accepted(acceptance.subjects.cbegin(), acceptance.subjects.cend());
     QList<operations::Change> steps;
     QStringList spared;
-    for (const auto& step : changes::partsOf(finding.fix.change)) {
-        if (const QString name = objectOfStep(step); name != finding.key && accepted.contains(name))
+    const auto spares = [&](const QString& name) {
+        const bool isAccepted = name != finding.key && accepted.contains(name);
+        if (isAccepted)
             spared.append(name);
-        else
-            steps.append(step);
-    }
+        return isAccepted;
+    };
+    for (const auto& step : changes::partsOf(finding.fix.change))
+        if (const auto rest = stepWithout(step, spares))
+            steps.append(rest);
     if (spared.isEmpty() || steps.isEmpty())
         return;
     spared.removeDuplicates();

@@ -1,4 +1,5 @@
 #include "models/changes/batch_change.h"
+#include "models/maintenance/move_partitions.h"
 #include "models/review/review_log.h"
 #include "models/store/database.h"
 #include "models/topics/alter_config.h"
@@ -58,6 +59,22 @@ private slots:
         const Fix fix = recorded(grown).fix;
         QCOMPARE(fix.change->commands(), topics::DeleteTopic{u"refunds"_s}.commands());
         QVERIFY(fix.sentence.contains(u"orders") && fix.sentence.contains(u"payments"));
+    }
+    void aMoveOfSeveralTopicsSparesOnlyWhatWasAccepted() {
+        using maintenance::MovePartitions;
+        acceptOrdersAndPayments();
+        const auto commandsOf = [this](const MovePartitions& move) {
+            auto grown = reviewAt(2, {u"orders"_s, u"payments"_s, u"refunds"_s});
+            grown.findings[0].fix.change = move;
+            return recorded(grown).fix.change->commands();
+        };
+        const auto goal = MovePartitions::Goal::ReplicationFactor;
+        QCOMPARE(commandsOf({goal, 3, {u"orders"_s, u"payments"_s, u"refunds"_s}}),
+                 (MovePartitions{goal, 3, {u"refunds"_s}}.commands()));
+        const MovePartitions one{.targets = {{{u"refunds"_s, 0}, {1, 2}}}};
+        MovePartitions both = one;
+        both.targets.insert({u"orders"_s, 0}, {2, 3});
+        QCOMPARE(commandsOf(both), one.commands());
     }
     void anAcceptanceNeedsAReasonAndCanBeTakenBack() {
         acceptOrdersAndPayments();
