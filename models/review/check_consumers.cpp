@@ -21,6 +21,10 @@ bool isRunning(const GroupFacts& group) {
     return !group.members.isEmpty() || group.isCommitting;
 }
 
+bool isShareGroup(const GroupFacts& group) {
+    return group.listing.type.compare(u"share", Qt::CaseInsensitive) == 0;
+}
+
 bool isLongInactive(const GroupFacts& group, qint64 nowMs) {
     return !isRunning(group) && group.lastActiveMs > 0 && nowMs - group.lastActiveMs >= kAbandonedAfterMs;
 }
@@ -49,6 +53,10 @@ struct Exposure {
     qint64 bytes = -1;       ///< Of its unread messages, if that is a risk by retention.bytes.
 
     [[nodiscard]] bool isAtRisk() const { return ageMs >= 0 || bytes >= 0; }
+    [[nodiscard]] bool isSevere() const {
+        return (ageMs >= 0 && ageMs >= severeShareOf(limits.ms)) ||
+               (bytes >= 0 && bytes >= severeShareOf(limits.bytes));
+    }
     /// The part of the nearer limit that is used up. It can exceed 1, because Kafka deletes only whole segments.
     [[nodiscard]] double share() const { return std::max(shareOf(ageMs, limits.ms), shareOf(bytes, limits.bytes)); }
     static double shareOf(qint64 used, qint64 limit) {
@@ -74,8 +82,9 @@ Exposure exposureOf(const Facts& facts, const GroupFacts& group, const client::T
     if (log.end < 0)
         return exposure;
     exposure.unread = std::max<qint64>(0, log.end - std::max(commit, log.start));
-    // A running group may have committed since it was read, and a single offset may be a transaction marker.
-    if (!isRunning(group) && log.start - commit > 1)
+    // A running group may have committed since it was read, and a single offset may be a transaction marker. A share
+    // group cannot lose its place, because Kafka moves its start offset along with the log's.
+    if (!isRunning(group) && !isShareGroup(group) && log.start - commit > 1)
         exposure.lost = log.start - commit;
     if (exposure.unread == 0 || gainsGround(group, partition, log, facts.nowMs))
         return exposure;
@@ -133,6 +142,17 @@ QList<operations::Change> longerRetention(const QList<Exposure>& exposures) {
         all.append(change);
     }
     return all;
+}
+
+/// Kafka deletes the offsets of a stopped group, by default after a week, however long the messages are kept.
+QString deadlineOfOffsets(const Facts& facts, const GroupFacts& group) {
+    constexpr qint64 kMinuteMs = 60'000, kWeekMs = 7 * 86'400'000LL;
+    const qint64 keptMs = facts.brokerSetting(u"offsets.retention.minutes"_s).toLongLong() * kMinuteMs;
+    const qint64 leftMs = group.lastActiveMs + keptMs - facts.nowMs;
+    if (isRunning(group) || isShareGroup(group) || keptMs <= 0 || group.lastActiveMs <= 0 || leftMs > kWeekMs)
+        return {};
+    return Text::tr("Start the group within %1, or Kafka deletes its offsets.")
+        .arg(diagnosis::roundSpanText(std::max(leftMs, kMinuteMs)));
 }
 
 Fix overtakingFix(const GroupFacts& group, const QList<Exposure>& exposures) {
@@ -206,8 +226,7 @@ void describeOvertaking(Finding& finding, const QString& group, const Exposure& 
     }
 }
 
-Finding overtakingFinding(const GroupFacts& group, const QList<Exposure>& exposures) {
-    constexpr double kSevereShare = 0.9;
+Finding overtakingFinding(const Facts& facts, const GroupFacts& group, const QList<Exposure>& exposures) {
     QStringList topics;
     bool hasLost = false;
     for (const auto& exposure : exposures) {
@@ -217,13 +236,15 @@ Finding overtakingFinding(const GroupFacts& group, const QList<Exposure>& exposu
     topics.removeDuplicates();
     topics.sort();
     // A group that stays stopped while it loses messages is more likely retired than in danger.
-    const bool isSevere = !hasLost && exposures.first().share() >= kSevereShare;
+    const bool isSevere = !hasLost && exposures.first().isSevere();
     Finding finding{.key = group.listing.id,
                     .severity = isSevere ? Severity::Severe : Severity::Moderate,
                     .subjects = QStringList{group.listing.id} + topics,
                     .evidence = {.table = exposureTable(exposures)},
                     .fix = overtakingFix(group, exposures)};
     describeOvertaking(finding, group.listing.id, exposures.first());
+    if (const QString deadline = deadlineOfOffsets(facts, group); !deadline.isEmpty())
+        finding.fix.sentence += u' ' + deadline;
     return finding;
 }
 
@@ -234,7 +255,7 @@ Result<Checked> checkOvertakenGroups(const Facts& facts) {
     Checked checked;
     for (const auto& group : groups) {
         if (const auto exposures = exposuresOf(facts, group); !exposures.isEmpty())
-            checked.findings.append(overtakingFinding(group, exposures));
+            checked.findings.append(overtakingFinding(facts, group, exposures));
         const auto limitsSize = [&facts](const auto& partition) {
             return retentionOf(facts, partition.topic).bytes >= 0;
         };
@@ -252,13 +273,22 @@ qint64 longUnreadSinceMs(const GroupFacts& group, qint64 nowMs) {
     return nowMs - sinceMs >= kAbandonedAfterMs ? sinceMs : 0;
 }
 
-/// Whether the group has read all of a partition that was written lately, or could have. It is then a job that has only
-/// left an old offset behind in another topic.
+/// Whether the group has read all old messages of a topic that was written lately, or could have. It is then a job that
+/// has only left an old offset behind in another topic.
 bool mayHaveReadLately(const Facts& facts, const GroupFacts& group) {
-    return std::any_of(group.commits.keyValueBegin(), group.commits.keyValueEnd(), [&facts](const auto& commit) {
-        const auto log = facts.logs.value(commit.first);
-        return log.end < 0 || (commit.second >= log.end && facts.nowMs - log.newestMs < kAbandonedAfterMs);
-    });
+    QSet<QString> current, neglected;
+    for (const auto& [partition, commit] : group.commits.asKeyValueRange()) {
+        const auto log = facts.logs.value(partition);
+        const auto old = group.oldUnread.constFind(partition);
+        const bool isWritten = facts.nowMs - log.newestMs < kAbandonedAfterMs;
+        if (log.end < 0 || (commit >= log.end && isWritten))
+            return true;
+        if (old != group.oldUnread.cend() && facts.nowMs - old->timeMs >= kAbandonedAfterMs)
+            neglected.insert(partition.topic);
+        else if (commit > log.start && isWritten)
+            current.insert(partition.topic);
+    }
+    return !neglected.contains(current);
 }
 
 bool isAbandonedGroup(const Facts& facts, const GroupFacts& group) {

@@ -21,6 +21,10 @@ qint64 riskyShareOf(qint64 limit) {
     return limit < 0 ? -1 : limit / 4 * 3;
 }
 
+qint64 severeShareOf(qint64 limit) {
+    return limit < 0 ? -1 : limit - limit / 10;
+}
+
 qint64 unreadBytes(const PartitionLog& log, qint64 offset) {
     if (log.bytes < 0 || log.start < 0 || log.end <= log.start)
         return -1;

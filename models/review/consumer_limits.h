@@ -17,6 +17,8 @@ RetentionLimits retentionOf(const Facts& facts, const QString& topic);
 
 /// How much of a limit a group may be behind before that is a risk. It is -1 if there is no limit.
 qint64 riskyShareOf(qint64 limit);
+/// The same for a severe risk.
+qint64 severeShareOf(qint64 limit);
 
 /// An estimate of the bytes from `offset` to the end of the log, or -1 if its size is not known.
 qint64 unreadBytes(const PartitionLog& log, qint64 offset);

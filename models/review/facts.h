@@ -73,17 +73,21 @@ struct Facts {
 
     /// By topic, like `brokerSettings`. It has the settings that topicSettingNames() lists.
     Result<QHash<QString, Settings>> topicSettings = notRead();
+    std::optional<Error> topicSettingsError = {}; ///< Why some topics are missing from `topicSettings`.
     /// It has an entry for each partition in `metadata`.
     QHash<client::TopicPartition, PartitionLog> logs = {};
     /// Why a lookup by timestamp failed. Old messages may then look absent.
     std::optional<Error> lookupError = {};
     QHash<QString, topics::TopicUse> uses = {}; ///< By topic, without formats.
     StorageFacts storage = {};
+    bool describesProducers = true; ///< Before Kafka 3.0, nobody can tell whether a transaction hangs.
 
     /// Consumer groups, by ID.
     Result<QList<GroupFacts>> groups = notRead();
     /// AtLeast if groups or their commits may be missing. It is then unknown whether no group reads a topic.
     Certainty groupVisibility = {};
+    /// Why __consumer_offsets could not be read, so that it is not known when some groups were last active.
+    std::optional<Error> activityError = {};
 
     /// False if the cluster said that it has no authorizer. `acls` is then an empty list.
     bool hasAuthorizer = true;

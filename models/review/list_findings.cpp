@@ -71,7 +71,7 @@ Result<operations::Answer> listFindings(const operations::Arguments&, operations
                       .certainty =
                           result.gaps.isEmpty() ? Certainty() : Certainty::atLeast(result.gaps.first().reason)},
                      {.id = u"notChecked"_s, .title = Text::tr("Not checked"), .table = gapTable(result.gaps)}},
-        .ok = result.openCount(Severity::Severe) == 0 && !result.hadOutage(),
+        .ok = result.openCount(Severity::Severe) == 0 && !result.wasHindered,
         .detail = result,
         .saved = [result](const operations::Context& used) -> Result<QString> {
             return reportOf(result, used.cluster());
@@ -98,8 +98,8 @@ void declareListFindings(operations::Registry& registry) {
     registry.add({.id = u"finding list"_s,
                   .title = Text::tr("Review a cluster"),
                   .description = Text::tr("Lists the trouble that has not happened yet, worst first, and changes "
-                                          "nothing. It exits with 3 if a severe finding is not accepted, or if a "
-                                          "broker's outage kept it from checking."),
+                                          "nothing. It exits with 3 if a severe finding is not accepted, or if the "
+                                          "login's rights or an outage hid something."),
                   .needs = kReviewNeeds,
                   .examples = {{}},
                   .query = listFindings});

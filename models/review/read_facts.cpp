@@ -39,6 +39,7 @@ public:
             return unreadable(*m_failure, part);
         return m_all;
     }
+    [[nodiscard]] const std::optional<Error>& failure() const { return m_failure; }
 
 private:
     Map m_all;
@@ -71,8 +72,7 @@ Result<QMap<int, QList<client::LogDirectory>>> readLogDirectories(wire::Maintena
 }
 
 /// topicConfigs() waits for each of its requests, so several calls run at once.
-Result<QHash<QString, Settings>> readSettingsOfTopics(wire::MaintenanceClient& client,
-                                                      const QList<client::TopicState>& topics) {
+void readSettingsOfTopics(wire::MaintenanceClient& client, const QList<client::TopicState>& topics, Facts& facts) {
     constexpr qsizetype kCallsMax = 16, kTopicsPerCallMin = 500;
     QStringList names;
     for (const auto& topic : topics)
@@ -97,7 +97,9 @@ Result<QHash<QString, Settings>> readSettingsOfTopics(wire::MaintenanceClient& c
                 answers.addFailure(entries.error());
         }
     }
-    return answers.result(Text::tr("the topics' settings"));
+    facts.topicSettings = answers.result(Text::tr("the topics' settings"));
+    if (facts.topicSettings)
+        facts.topicSettingsError = answers.failure();
 }
 
 void readAccessFacts(operations::Context& context, wire::AdminClient& admin, Facts& facts) {
@@ -153,7 +155,12 @@ void readIndependentParts(const operations::Context& context, wire::AdminClient&
     start([&] { facts.moves = explained(maintenance.moves(), Text::tr("the reassignments")); });
     start([&] { facts.brokerSettings = readSettingsOfBrokers(maintenance, metadata.brokers); });
     start([&] { facts.directories = readLogDirectories(maintenance, metadata.brokers); });
-    start([&] { facts.topicSettings = readSettingsOfTopics(maintenance, metadata.topics); });
+    start([&] { readSettingsOfTopics(maintenance, metadata.topics, facts); });
+    start([&] {
+        constexpr int kDescribeProducers = 61;
+        const auto requests = admin.requests();
+        facts.describesProducers = !requests || requests->contains(kDescribeProducers);
+    });
     for (const auto& first : lookUpTimes(admin, queriesForFirstMessages(metadata), facts))
         if (!first.error && first.offset >= 0)
             facts.logs[first.partition].oldestMs = first.timestampMs;

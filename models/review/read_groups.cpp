@@ -34,7 +34,7 @@ struct OldPart {
 };
 using OldParts = QMultiHash<client::TopicPartition, OldPart>;
 
-/// The times that decide whether a group is abandoned, or about to be overtaken by retention.
+/// The times that decide whether a group is abandoned, or how near it is to being overtaken by retention.
 QList<client::OffsetQuery> queriesForOldParts(const Facts& facts) {
     QSet<client::TopicPartition> unread;
     for (const auto& group : *facts.groups)
@@ -44,7 +44,8 @@ QList<client::OffsetQuery> queriesForOldParts(const Facts& facts) {
     QList<client::OffsetQuery> queries;
     for (const auto& partition : std::as_const(unread)) {
         const qint64 oldestMs = facts.logs.value(partition).oldestMs;
-        for (const qint64 ageMs : {kAbandonedAfterMs, riskyShareOf(retentionOf(facts, partition.topic).ms)})
+        const qint64 limitMs = retentionOf(facts, partition.topic).ms;
+        for (const qint64 ageMs : {kAbandonedAfterMs, riskyShareOf(limitMs), severeShareOf(limitMs)})
             if (ageMs >= 0 && oldestMs > 0 && oldestMs < facts.nowMs - ageMs)
                 queries.append({partition, client::OffsetAt::Timestamp, facts.nowMs - ageMs});
     }
@@ -79,7 +80,8 @@ void noteOldMessages(GroupFacts& group, const OldParts& parts, const Facts& fact
             if (offsets <= 0)
                 continue;
             auto& old = group.oldUnread[partition];
-            if (old.offsets == 0 || part.beforeMs < old.timeMs)
+            // A single offset may be a transaction marker, so it counts only if no part has more.
+            if (old.offsets == 0 || (offsets > 1 && (old.offsets == 1 || part.beforeMs < old.timeMs)))
                 old = commit <= log.start && offsets > 1 ? OldUnread{log.oldestMs, true, offsets}
                                                          : OldUnread{part.beforeMs, false, offsets};
         }
@@ -143,13 +145,16 @@ void dateOldMessages(GroupFacts& group, const QHash<Position, wire::BacklogPart>
     }
 }
 
-using RecordsByGroup = QHash<QString, QList<wire::GroupRecord>>;
+struct NewestRecords {
+    QHash<QString, QList<wire::GroupRecord>> byGroup = {};
+    std::optional<Error> error = {}; ///< Why some partitions were not read.
+};
 
 /// Reads the end of some partitions of __consumer_offsets, about `bytes` of each.
-RecordsByGroup readNewestRecords(const std::shared_ptr<wire::OffsetsTopic>& topic, const QList<int>& partitions,
-                                 const client::TopicState& offsets, qint64 bytes, const Facts& facts) {
+NewestRecords readNewestRecords(const std::shared_ptr<wire::OffsetsTopic>& topic, const QList<int>& partitions,
+                                const client::TopicState& offsets, qint64 bytes, const Facts& facts) {
     constexpr qint64 kFetchesMax = 4;
-    RecordsByGroup records;
+    NewestRecords records;
     for (const int partition : partitions) {
         const auto log = facts.logs.value({offsets.name, partition});
         past::OffsetsWalk walk(topic, {{}, partition, static_cast<int>(offsets.partitions.size())});
@@ -160,15 +165,17 @@ RecordsByGroup readNewestRecords(const std::shared_ptr<wire::OffsetsTopic>& topi
         Result<bool> stepped = walk.step(log.start, bytes, budget);
         while (isSmall && stepped && *stepped)
             stepped = walk.step(log.start, bytes, budget);
-        if (!stepped) // A refusal or a timeout would repeat itself.
+        if (!stepped) { // A refusal or a timeout would repeat itself.
+            records.error = stepped.error();
             break;
+        }
         for (const auto& record : past::settleTransactions(walk.found().records).records)
-            records[record.group].append(record);
+            records.byGroup[record.group].append(record);
     }
     return records;
 }
 
-RecordsByGroup readRecordsOfGroups(const client::ClientConfig& config, OpenClients& clients, const Facts& facts) {
+NewestRecords readRecordsOfGroups(const client::ClientConfig& config, OpenClients& clients, const Facts& facts) {
     constexpr qsizetype kReadersMax = 8;
     constexpr qint64 kBytesMax = 16 << 20, kPartitionBytesMin = 128 << 10, kPartitionBytesMax = 2 << 20;
     const auto* offsets = changes::topicIn(facts.metadata, u"__consumer_offsets"_s);
@@ -186,14 +193,18 @@ RecordsByGroup readRecordsOfGroups(const client::ClientConfig& config, OpenClien
     for (const int partition : std::as_const(wanted))
         shares[count++ % kReadersMax].append(partition);
     const qint64 bytes = std::clamp<qint64>(kBytesMax / (count + 1), kPartitionBytesMin, kPartitionBytesMax);
-    std::vector<std::future<RecordsByGroup>> readers;
+    std::vector<std::future<NewestRecords>> readers;
     for (const auto& share : std::as_const(shares))
         readers.push_back(std::async(std::launch::async, [&, share] {
             return readNewestRecords(clients.add(wire::OffsetsTopic::open(config)), share, *offsets, bytes, facts);
         }));
-    RecordsByGroup records;
-    for (auto& reader : readers)
-        records.insert(reader.get());
+    NewestRecords records;
+    for (auto& reader : readers) {
+        const auto some = reader.get();
+        records.byGroup.insert(some.byGroup);
+        if (some.error)
+            records.error = some.error;
+    }
     return records;
 }
 
@@ -272,9 +283,10 @@ void readProgressOfGroups(const client::ClientConfig& config, wire::AdminClient&
     if (const auto positions = positionsToDate(facts); !positions.isEmpty())
         backlogs = readBacklogs(*clients.add(std::make_shared<wire::WireClient>(config)), positions, facts);
     const auto records = reading.get();
+    facts.activityError = records.error;
     for (auto& group : *facts.groups) {
         dateOldMessages(group, backlogs, facts);
-        noteActivity(group, records.value(group.listing.id), QDateTime::currentMSecsSinceEpoch());
+        noteActivity(group, records.byGroup.value(group.listing.id), QDateTime::currentMSecsSinceEpoch());
     }
 }
 

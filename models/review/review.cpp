@@ -2,11 +2,14 @@
 
 #include "models/changes/cluster_reads.h"
 #include "models/maintenance/placement.h"
+#include "models/review/read_facts.h"
 #include "models/review/text.h"
 
 #include <set>
 
 namespace models::review {
+
+using namespace Qt::StringLiterals;
 
 namespace {
 
@@ -31,6 +34,46 @@ QList<int> missingBrokers(const Facts& facts) {
     return {ids.begin(), ids.end()};
 }
 
+bool lacksOffsets(const Facts& facts) {
+    return std::ranges::any_of(facts.logs, [](const PartitionLog& log) { return log.end < 0; });
+}
+
+bool isWithheld(const std::optional<Error>& error) {
+    return error && error->code != ErrorCode::Unsupported;
+}
+
+template <class T>
+bool isWithheld(const Result<T>& fact) {
+    return !fact && fact.error().code != ErrorCode::Unsupported;
+}
+
+template <class T>
+bool isWithheldByABroker(const Result<QMap<int, T>>& byBroker, const Facts& facts) {
+    return byBroker ? byBroker->size() < facts.metadata.brokers.size() : isWithheld(byBroker);
+}
+
+/// Whether another login, or this one on a healthy cluster, would have learned more.
+bool lacksKnowableFacts(const Facts& facts) {
+    const bool ofBrokers = !missingBrokers(facts).isEmpty() || isWithheldByABroker(facts.brokerSettings, facts) ||
+                           isWithheldByABroker(facts.directories, facts) || isWithheld(facts.quorum) ||
+                           isWithheld(facts.moves);
+    const bool ofTopics =
+        !facts.topicVisibility.isExact() || isWithheld(facts.topicSettings) || isWithheld(facts.topicSettingsError);
+    const bool ofMessages =
+        lacksOffsets(facts) || isWithheld(facts.lookupError) ||
+        (facts.describesProducers && !facts.storage.hangingCompleteness.isExact()) ||
+        std::ranges::any_of(facts.storage.samples, [](const auto& sample) { return isWithheld(sample); });
+    const bool ofGroups =
+        !facts.groupVisibility.isExact() || isWithheld(facts.groups) || isWithheld(facts.activityError);
+    return ofBrokers || ofTopics || ofMessages || ofGroups || isWithheld(facts.acls) || isWithheld(facts.users);
+}
+
+/// `source` is what could not be read, as unreadable() takes it.
+Gap gapOfError(const QString& title, const Error& error, const QString& source) {
+    return {
+        .kind = {}, .title = title, .reason = unreadable(error, source).error().why, .isOutage = isOutageError(error)};
+}
+
 /// The gaps that all checks share.
 QList<Gap> hiddenParts(const Facts& facts) {
     QList<Gap> gaps;
@@ -43,9 +86,9 @@ QList<Gap> hiddenParts(const Facts& facts) {
                      .isOutage = true});
     if (!facts.topicVisibility.isExact())
         gaps.append({{}, Text::tr("some topics"), facts.topicVisibility.reason});
-    if (facts.topicSettings && facts.topicSettings->size() < facts.metadata.topics.size())
-        gaps.append({{}, Text::tr("some topics' settings"), Text::tr("the cluster did not report them")});
-    if (facts.lookupError || std::ranges::any_of(facts.logs, [](const PartitionLog& log) { return log.end < 0; }))
+    if (facts.topicSettingsError)
+        gaps.append(gapOfError(Text::tr("some topics"), *facts.topicSettingsError, Text::tr("their settings")));
+    if (facts.lookupError || lacksOffsets(facts))
         gaps.append(
             {.kind = {},
              .title = Text::tr("some partitions' messages"),
@@ -53,6 +96,9 @@ QList<Gap> hiddenParts(const Facts& facts) {
              .isOutage = hasOfflinePartition(facts) || (facts.lookupError && isOutageError(*facts.lookupError))});
     if (facts.groups && !facts.groupVisibility.isExact())
         gaps.append({{}, Text::tr("some groups"), facts.groupVisibility.reason});
+    if (facts.activityError)
+        gaps.append(
+            gapOfError(Text::tr("when groups were last active"), *facts.activityError, u"__consumer_offsets"_s));
     return gaps;
 }
 
@@ -123,6 +169,7 @@ Review review(const Facts& facts, const QList<Check>& checks) {
     Review result{.takenMs = facts.nowMs, .clusterId = facts.metadata.clusterId, .gaps = hiddenParts(facts)};
     for (const auto& check : checks)
         runCheck(check, facts, result);
+    result.wasHindered = !result.gaps.isEmpty() && lacksKnowableFacts(facts);
     std::ranges::stable_sort(result.findings, [](const Finding& first, const Finding& second) {
         return first.severity != second.severity ? first.severity > second.severity : first.area < second.area;
     });

@@ -20,10 +20,12 @@ struct Review {
     QList<Finding> findings = {}; ///< The most severe come first. Accepted ones are included.
     QStringList checked = {};     ///< The titles of the checks that ran.
     QList<Gap> gaps = {};
+    /// The login's rights or an outage hid something. Otherwise the cluster tells nobody what the gaps lack.
+    bool wasHindered = false;
 
     /// How many findings of this severity are not accepted.
     [[nodiscard]] int openCount(Severity severity) const;
-    /// Whether a severe finding may be missing because a broker did not answer.
+    /// Whether a gap may close by itself, because a broker did not answer.
     [[nodiscard]] bool hadOutage() const;
     /// Returns null if no finding has this ID.
     [[nodiscard]] const Finding* find(const QString& id) const;

@@ -34,14 +34,15 @@ class ReviewCommandTest : public QObject {
         return all;
     }
     /// Makes a topic with four messages of this age and a new one, and a stopped group that has read the first.
-    void plant(const QString& group, const QString& retention, qint64 ageMs) const {
+    static void plant(const QString& group, const QString& retention, qint64 ageMs, const QString& cluster = u"dev"_s) {
+        const QString named = u"-c "_s + cluster;
         const QString topic = group + u"-input"_s;
-        QCOMPARE(samsa(u"topic create %1 --partitions 1 --set retention.ms=%2"_s.arg(topic, retention)).code, 0);
-        tests::RawClients clients(m_config);
+        QCOMPARE(samsa(u"topic create %1 --partitions 1 --set retention.ms=%2"_s.arg(topic, retention), named).code, 0);
+        tests::RawClients clients(models::workbench::Workbench({u"test"_s}).open({cluster}).value()->info().config);
         for (const qint64 age : {ageMs + kHourMs, ageMs, ageMs, ageMs, qint64{0}})
             QVERIFY(eventually([&] { return clients.produce(topic, QDateTime::currentMSecsSinceEpoch() - age, 10); }));
         QVERIFY(eventually(
-            [&] { return samsa(u"group reset %1 --topic %2 --to-offset 1"_s.arg(group, topic)).code == 0; }));
+            [&] { return samsa(u"group reset %1 --topic %2 --to-offset 1"_s.arg(group, topic), named).code == 0; }));
     }
 
 private slots:
@@ -109,6 +110,29 @@ private slots:
         QCOMPARE(codeOf(u"review -c prod"_s), 3);
         QCOMPARE(codeOf(u"finding accept single-replica --reason known --yes -b "_s + servers), 0);
         QCOMPARE(codeOf(u"review -c prod"_s), 0);
+    }
+
+    void whatTheLoginMayNotReadIsNoSuccess() {
+        const auto port = tests::ClusterHome::freePorts();
+        QCOMPARE(tests::samsa(u"cluster up shut --brokers 1 --secure --port %1"_s.arg(port).split(u' ')).code, 0);
+        const QString admin = u"-c shut"_s;
+        const QString alice =
+            u"-F %1/clusters/shut/security/alice.properties -b localhost:%2"_s.arg(m_home->path()).arg(port);
+        QCOMPARE(samsa(u"review"_s, admin).code, 0);
+        const auto blind = samsa(u"review"_s, alice);
+        QCOMPARE(blind.json().value(u"findings"), QJsonValue(QJsonArray()));
+        QCOMPARE(blind.code, 3);
+
+        // She may now describe everything, but read no message.
+        plant(u"ledger"_s, u"7d"_s, 164 * kHourMs, u"shut"_s);
+        for (const auto& rights :
+             {u"--topic * --on-cluster --operation DescribeConfigs"_s, u"--group * --operation Describe"_s,
+              u"--on-cluster --operation Describe"_s, u"--topic * --operation Describe"_s})
+            QCOMPARE(samsa(u"acl add alice "_s + rights, admin).code, 0);
+        QVERIFY(eventually([&] { return !consumerFindings(samsa(u"review"_s, alice)).isEmpty(); }));
+        const auto described = samsa(u"review"_s, alice);
+        QCOMPARE(consumerFindings(described).first().value(u"severity").toString(), u"severe"_s);
+        QVERIFY2(described.out.contains("may not read __consumer_offsets"), described.out);
     }
 
     void eachPrintedCommandFixesItsFindingAndCanBeUndone() {

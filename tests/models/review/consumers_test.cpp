@@ -64,6 +64,21 @@ private slots:
         billing(cluster).members.append(client::GroupMember());
         QVERIFY(found(cluster).isEmpty());
     }
+    void aShareGroupCannotLoseItsPlace() {
+        auto cluster = behindBy(kTestHourMs);
+        cluster.facts.logs[m_orders].start = 500;
+        billing(cluster).listing.type = u"Share"_s;
+        QVERIFY(found(cluster).isEmpty());
+    }
+    void longerRetentionDoesNotKeepTheOffsetsOfAStoppedGroup() {
+        auto cluster = behindBy(6 * kTestDayMs);
+        billing(cluster).lastActiveMs = kTestNowMs - 164 * kTestHourMs;
+        const auto fixWith = [&cluster](const QString& minutes) {
+            return found(cluster.setOnBrokers(u"offsets.retention.minutes"_s, minutes)).value(0).fix.sentence;
+        };
+        QVERIFY2(fixWith(u"10080"_s).contains(u"within 4 h,"), qPrintable(fixWith(u"10080"_s)));
+        QVERIFY(!fixWith(u"525600"_s).contains(u"within"));
+    }
     void whatOnlyLooksLikeOvertakingIsLeftAlone() {
         QVERIFY(found(behindBy(3 * kTestDayMs)).isEmpty());
         QVERIFY(found(behindBy(8 * kTestDayMs).set(u"orders"_s, u"cleanup.policy"_s, u"compact"_s)).isEmpty());
@@ -112,6 +127,10 @@ private slots:
         movedOn.topic(payments.topic).log(payments, {0, 10, kTestNowMs - kTestDayMs, kTestNowMs - kTestHourMs, 100});
         billing(movedOn).commits[payments] = 10;
         QVERIFY(found(movedOn).isEmpty());
+        billing(movedOn).commits[payments] = 8; // Two messages have arrived since its last run.
+        QVERIFY(found(movedOn).isEmpty());
+        billing(movedOn).commits[payments] = 0;
+        QCOMPARE(found(movedOn).size(), 1);
     }
     void withoutGroupsNothingIsFine() {
         FactsBuilder cluster;

@@ -54,6 +54,38 @@ private slots:
         cluster.partition({u"orders"_s, 0}).replicas = {1, 2};
         QVERIFY(review::review(cluster.facts, {}).gaps.isEmpty());
     }
+    void onlyWhatNobodyCanLearnLeavesAReviewUnhindered() {
+        using Spoil = std::function<void(Facts&, const Error&)>;
+        const QList<Spoil> spoilers{
+            [](Facts& facts, const Error& error) { facts.acls = std::unexpected(error); },
+            [](Facts& facts, const Error& error) { facts.directories = std::unexpected(error); },
+            [](Facts& facts, const Error& error) { facts.topicSettings = std::unexpected(error); },
+            [](Facts& facts, const Error& error) { facts.groups = std::unexpected(error); },
+            [](Facts& facts, const Error& error) { facts.topicSettingsError = error; },
+            [](Facts& facts, const Error& error) { facts.lookupError = error; },
+            [](Facts& facts, const Error& error) { facts.activityError = error; }};
+        for (const auto& spoil : spoilers)
+            for (const auto code : {ErrorCode::NotAuthorized, ErrorCode::TimedOut, ErrorCode::Unsupported}) {
+                FactsBuilder cluster;
+                spoil(cluster.topic(u"orders"_s).facts, {code, {}, u"no"_s});
+                const auto result = review::review(cluster.facts);
+                QVERIFY(!result.gaps.isEmpty());
+                QVERIFY2(result.wasHindered == (code != ErrorCode::Unsupported), qPrintable(notCheckedLine(result)));
+            }
+    }
+    void whatIsHiddenInPartHindersAReview() {
+        const QList<std::function<void(Facts&)>> spoilers{
+            [](Facts& facts) { facts.topicVisibility = Certainty::atLeast(u"hidden"_s); },
+            [](Facts& facts) { facts.groupVisibility = Certainty::atLeast(u"hidden"_s); },
+            [](Facts& facts) { facts.directories->remove(2); }, [](Facts& facts) { facts.logs.begin()->end = -1; },
+            [](Facts& facts) { facts.metadata.brokers.removeLast(); }};
+        for (const auto& spoil : spoilers) {
+            FactsBuilder cluster;
+            QVERIFY(!review::review(cluster.topic(u"orders"_s).facts).wasHindered);
+            spoil(cluster.facts);
+            QVERIFY(review::review(cluster.facts).wasHindered);
+        }
+    }
     void manyChecksWithOneReasonAreCounted() {
         Review result;
         for (const auto& title : {u"racks"_s, u"replicas"_s, u"elections"_s, u"growth"_s})
