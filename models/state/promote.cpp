@@ -3,6 +3,7 @@
 #include "models/access/names.h"
 #include "models/changes/affected.h"
 #include "models/changes/cluster_reads.h"
+#include "models/operations/harm.h"
 #include "models/operations/operation.h"
 #include "models/state/apply_state.h"
 #include "models/state/cluster_pair.h"
@@ -14,6 +15,8 @@ namespace models::state {
 namespace {
 
 using namespace Qt::StringLiterals;
+
+constexpr int kUsualReplicas = 3;
 
 QStringList referencesOf(const Subject& subject) {
     QStringList names;
@@ -159,7 +162,6 @@ private:
 
 /// A topic with a replica on each broker of a small source says nothing about how many it needs on a larger cluster.
 Result<int> replicasOfNewTopic(const Topic& topic, operations::Context& source, const client::ClusterMetadata& target) {
-    constexpr int kUsualReplicas = 3;
     const bool isLimitedBySource = topic.replicas >= TRY(changes::metadataOf(source)).brokers.size();
     const int wanted = isLimitedBySource ? std::max(topic.replicas, kUsualReplicas) : topic.replicas;
     const auto brokers = static_cast<int>(target.brokers.size());
@@ -168,6 +170,21 @@ Result<int> replicasOfNewTopic(const Topic& topic, operations::Context& source, 
                     Text::tr("a broker is down, so the topic would get too few replicas; wait for the broker, or "
                              "choose their number (--replicas)"));
     return std::max(topic.replicas, std::min(wanted, brokers)); // The drift lowers the source's number, and says so.
+}
+
+/// With fewer than three replicas, min.insync.replicas has to be 1. That must not weaken a topic that has more here.
+/// Returns whether the setting was left out of `promoted`.
+bool keepMinInSync(Topic& promoted, int sourceReplicas, const Topic& here) {
+    const QString name = u"min.insync.replicas"_s;
+    const Settings own = here.config.value_or(Settings());
+    if (!promoted.config || promoted.config->value(name) != u"1" || own.value(name) == u"1" ||
+        sourceReplicas >= std::min(kUsualReplicas, here.replicas))
+        return false;
+    if (own.contains(name))
+        promoted.config->insert(name, own.value(name));
+    else
+        promoted.config->remove(name);
+    return true;
 }
 
 /// The plan gives a setting as the comparison does: with its unit, and with the default that applies now.
@@ -193,14 +210,19 @@ Result<Drift> driftOfTopic(const Promote& change, ClusterState declared, operati
     if (change.replicas > 0 && !isNew)
         return fail(ErrorCode::Invalid, u"--replicas"_s,
                     Text::tr("it applies only to a new topic, and %1 exists").arg(name));
+    const int sourceReplicas = topic.replicas;
     if (change.replicas > 0)
         topic.replicas = change.replicas;
     else if (isNew)
         topic.replicas = TRY(replicasOfNewTopic(topic, source, actual.metadata));
+    const Topic here = actual.state.topics.value_or(QMap<QString, Topic>()).value(name, {.replicas = topic.replicas});
+    const bool keepsMinInSync = keepMinInSync(topic, sourceReplicas, here);
     const ApplyOptions options{.prune = change.prune, .fit = true, .hasPlugins = !context.cluster().local};
     Drift drift = TRY(driftOfKind(context, Kind::Topics, declared, actual, options));
     for (auto& difference : drift.differences)
         showSettingAsCompared(difference, actual);
+    if (keepsMinInSync)
+        drift.notes.append(Text::tr("min.insync.replicas=1 is left out, because %1 has more replicas here.").arg(name));
     return drift;
 }
 
@@ -330,6 +352,9 @@ Result<operations::Plan> Promote::plan(operations::Context& context) const {
     if (kind == Kind::Topics)
         plan.result = changes::topicLink(plan.subject);
     plan.consequences += kept;
+    if (!plan.losses.isEmpty() && !operations::kindsOf(plan.harms).contains(operations::HarmKind::DataLoss))
+        plan.harms.append({operations::HarmKind::DataLoss,
+                           Text::tr("The settings from %1 remove messages that %2 keeps now.").arg(from, to)});
     plan.warnings = drift.notes + plan.warnings;
     return plan;
 }

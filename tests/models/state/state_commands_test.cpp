@@ -290,6 +290,25 @@ private slots:
         QTRY_COMPARE_WITH_TIMEOUT(drift("prefixes: [grown]\ntopics: {grown: {replicas: 2}}\n"), QString(), kPatienceMs);
     }
 
+    void aSmallSourceDoesNotLowerMinInSync() {
+        VERIFY_EXIT(samsa(u"topic create strict --set min.insync.replicas=1 --set retention.ms=9d -c prod --yes"_s), 0);
+        VERIFY_EXIT(apply("topics: {strict: {replicas: 2, config: {min.insync.replicas: 2}}}\n"), 0);
+        VERIFY_EXIT(samsa(u"state promote strict --source prod --prune -c dev --yes"_s), 0);
+        const QByteArray file =
+            "prefixes: [strict]\ntopics: {strict: {config: {min.insync.replicas: 2, retention.ms: 9d}}}\n";
+        QTRY_COMPARE_WITH_TIMEOUT(drift(file), QString(), kPatienceMs);
+    }
+
+    void aPromotionThatRemovesMessagesIsAHarm() {
+        VERIFY_EXIT(samsa(u"topic create brief --partitions 1 --set retention.ms=1 -c dev --yes"_s), 0);
+        VERIFY_EXIT(samsa(u"topic create brief --partitions 1 -c prod --yes"_s), 0);
+        VERIFY_EXIT(samsa(u"produce brief -c prod"_s, "kept\n"), 0);
+        const auto refused = promote(u"brief"_s);
+        VERIFY_EXIT(refused, 3);
+        QVERIFY2((refused.out + refused.err).contains("data-loss"), refused.err.constData());
+        VERIFY_EXIT(promote(u"brief --allow data-loss"_s), 0);
+    }
+
     void differentSchemasOfOneVersionLookDifferent() {
         for (const auto& [cluster, type] : {std::pair(u"dev"_s, u"int"_s), std::pair(u"prod"_s, u"string"_s)})
             VERIFY_EXIT(samsa(u"schema add twin --text \"%1\" --yes -c %2"_s.arg(type, cluster)), 0);
