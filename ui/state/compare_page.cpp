@@ -71,7 +71,7 @@ void ComparePage::addActions() {
     m_promote = addChange(u"promote"_s, tr("Promote…"), tr("Show the plan that removes the selected difference"),
                           shell::Safety::Changes, [this] { promoteCurrent(); });
     m_swap = addChange(u"swap"_s, tr("Swap the clusters"), tr("Promote from this cluster to the other one instead"),
-                       shell::Safety::Harmless, [this] { swapClusters({}); });
+                       shell::Safety::Harmless, [this] { swapClusters(); });
 }
 
 void ComparePage::addCards() {
@@ -207,21 +207,23 @@ void ComparePage::promoteCurrent() {
     const auto item = m_table->currentItem();
     if (!item || !m_comparison)
         return;
-    if (item->promotion == ComparedItem::Promotion::ToSource)
-        swapClusters(item->key());
-    else
-        startPromotion(*item, *m_comparison, m_options, flow(), this);
+    if (item->promotion != ComparedItem::Promotion::ToSource)
+        return startPromotion(*item, *m_comparison, m_options, flow(), this);
+    shell::Location place = swappedLocation();
+    place.view.insert(u"promote"_s, item->key());
+    context().goInNewTab(place);
 }
 
-void ComparePage::swapClusters(const QString& promotedKey) {
-    if (!m_comparison)
-        return;
+void ComparePage::swapClusters() {
+    if (m_comparison)
+        context().go(swappedLocation());
+}
+
+shell::Location ComparePage::swappedLocation() const {
     shell::Location place = location();
     place.cluster = m_comparison->sourceKey;
     place.view.insert(u"source"_s, changeService()->target().info().commandOptions.value(1));
-    if (!promotedKey.isEmpty())
-        place.view.insert(u"promote"_s, promotedKey);
-    context().go(place);
+    return place;
 }
 
 void ComparePage::updateActions() {

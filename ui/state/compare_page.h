@@ -1,6 +1,7 @@
 #pragma once
 // The page "Compare clusters": how this cluster differs from another one, from which it can take any row. The page's
-// own cluster is always the target, so its lock, its audit log and its undo apply.
+// own cluster is always the target, so its lock, its audit log and its undo apply. "Promote back" therefore opens a tab
+// of the other cluster.
 
 #include "models/state/cluster_comparison.h"
 #include "ui/changes/polled_page.h"
@@ -45,8 +46,9 @@ private:
     void showComparison(const models::state::ClusterComparison& comparison);
     void showFailure(const models::Error& error);
     void promoteCurrent();
-    /// Opens this page on the source, with this cluster as its source.
-    void swapClusters(const QString& promotedKey);
+    void swapClusters();
+    /// This page on the source, with this cluster as its source. It needs a comparison.
+    [[nodiscard]] shell::Location swappedLocation() const;
 
     models::state::CompareOptions m_options;
     std::optional<models::state::ClusterComparison> m_comparison;

@@ -7,6 +7,7 @@
 #include "tests/support/test_registry.h"
 #include "tests/ui/connect/connect_window.h"
 #include "ui/changes/change_flow.h"
+#include "ui/shell/tab.h"
 #include "ui/state/local_copy.h"
 #include "ui/state/wording.h"
 
@@ -192,7 +193,9 @@ private slots:
 
         window.main().go({u"local:dev"_s, u"compare"_s, {}, {{u"source"_s, u"next"_s}, {u"filter"_s, u"only_*"_s}}});
         EVENTUALLY(window.rows(rows) == 1 && window.cell(0, 1, rows) == u"Only_Here");
+        const auto* tab = window.main().currentTab();
         STEP(promoteFirstRow());
+        QCOMPARE(tab->location().cluster, u"local:dev"_s);
         QCOMPARE(window.main().place().cluster, u"local:next"_s);
         QCOMPARE(samsa(u"topic describe Only_Here -c next"_s).code, 0);
     }
