@@ -7,11 +7,13 @@
 #include "models/diagnosis/diagnose.h"
 #include "models/diagnosis/recent_changes.h"
 #include "models/diagnosis/watch.h"
+#include "models/diagnosis/watched.h"
 #include "models/inventory/change_finder.h"
 #include "models/masking/saved_masks.h"
 #include "models/messages/lag_evidence.h"
 #include "models/operations/operation.h"
 #include "models/session/observer.h"
+#include "models/wire/admin_client.h"
 
 #include <QJsonArray>
 
@@ -265,6 +267,8 @@ Result<operations::Answer> diagnoseGroup(const operations::Arguments& arguments,
     if (isAlarming(diagnose(history, topic).cause()))
         history.changes = changesAround(context, history);
     Diagnosis found = diagnose(history, topic);
+    if (const auto metadata = TRY(context.backend<wire::AdminClient>())->metadata())
+        diagnosis::addWatchedProblems(found, diagnosis::watchedProblems(context, metadata->clusterId, history.nowMs));
     operations::Answer answer;
     for (auto& finding : found.findings) {
         using Kind = diagnosis::NextStep::Kind;

@@ -5,5 +5,5 @@ samsa_qt_library(models_flow
           sources.cpp
   LINKS models_applications models_base models_changes models_connect models_ksql models_mirrors models_operations
         models_session Qt6::Core
-  PRIVATE_LINKS models_deadletters models_lab models_masking models_wire)
+  PRIVATE_LINKS models_deadletters models_diagnosis models_lab models_masking models_wire)
 samsa_cold(models_flow)

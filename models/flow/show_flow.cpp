@@ -1,4 +1,5 @@
 // `samsa flow show`: the nodes and edges of the map, each edge with its evidence.
+#include "models/diagnosis/watched.h"
 #include "models/flow/selection.h"
 #include "models/flow/sources.h"
 #include "models/flow/text.h"
@@ -96,6 +97,7 @@ Result<Inputs> readInputs(operations::Context& context) {
     }
     readAll(later, inputs, context);
     inputs.nowMs = QDateTime::currentMSecsSinceEpoch();
+    inputs.problems = diagnosis::watchedProblems(context, inputs.clusterId, inputs.nowMs);
     return inputs;
 }
 
