@@ -14,6 +14,34 @@ double speedOf(const timeline::Trail::Point& from, const timeline::Trail::Point&
            static_cast<double>(std::max<qint64>(1, to.timeMs - from.timeMs));
 }
 
+/// The size of the nearest step before or after the one that ends at `points[i]`, or 0 if there is none.
+qint64 neighbouringStep(const QList<timeline::Trail::Point>& points, qsizetype i, int direction) {
+    for (i += direction; i > 0 && i < points.size(); i += direction)
+        if (points[i].offset != points[i - 1].offset)
+            return points[i].offset - points[i - 1].offset;
+    return 0;
+}
+
+/// The recent steps of a consumer that may be losing messages. One that is far behind reads as fast as it can, so a
+/// single long step between short ones was a jump that passed for reading. It must not make the next ones plausible.
+RecentSteps stepsOfReading(const timeline::Progress& before, qint64 resumedMs) {
+    constexpr qint64 kTimesItsNeighbours = 3;
+    const RecentSteps all = recentStepsOf(before.commits, resumedMs);
+    if (before.lag <= kStepsPlausible * all.largest)
+        return all;
+    const auto& points = before.commits.points;
+    timeline::Trail even = before.commits;
+    qint64 jumped = 0;
+    for (qsizetype i = 1; i < points.size(); ++i) {
+        const qint64 step = points[i].offset - points[i - 1].offset;
+        const qint64 later = step > 0 ? neighbouringStep(points, i, 1) : 0;
+        const qint64 usual = later > 0 ? std::max(later, neighbouringStep(points, i, -1)) : step;
+        jumped += step > kTimesItsNeighbours * usual + 1 ? step - usual : 0;
+        even.points[i].offset -= jumped;
+    }
+    return recentStepsOf(even, resumedMs);
+}
+
 bool isReadingSteadily(const timeline::Trail& commits, const RecentSteps& steps, qint64 nowMs) {
     constexpr qint64 kPauseMs = 30'000;
     return steps.largest > 0 && nowMs - commits.stillSinceMs() <= std::max(kPauseMs, 2 * steps.apartMs);
@@ -92,7 +120,7 @@ qint64 firstUnreadOf(const timeline::Progress& before, const GroupPartition& see
 std::optional<Step> explainPassedStart(const timeline::Progress& before, const GroupPartition& seen,
                                        Committer committer, qint64 resumedMs, qint64 nowMs) {
     const qint64 from = before.commits.last();
-    const RecentSteps steps = recentStepsOf(before.commits, resumedMs);
+    const RecentSteps steps = stepsOfReading(before, resumedMs);
     const bool wasReading = isReadingSteadily(before.commits, steps, nowMs);
     const qint64 plausible = kStepsPlausible * steps.largest;
     // Kafka Streams deletes what it has read from its repartition topics, right up to its commit.
@@ -126,12 +154,14 @@ std::optional<Step> explainPassedStart(const timeline::Progress& before, const G
 std::optional<Step> explainJumpToEarlierStart(const timeline::Progress& before, const GroupPartition& seen,
                                               qint64 resumedMs, qint64 nowMs) {
     const qint64 from = before.commits.last();
-    const RecentSteps steps = recentStepsOf(before.commits, resumedMs);
-    if (before.deletedUnread == 0 || seen.committed < before.position ||
-        !isReadingSteadily(before.commits, steps, nowMs) || seen.committed - from <= kStepsPlausible * steps.largest)
+    const RecentSteps steps = stepsOfReading(before, resumedMs);
+    if (before.deletedUnread == 0 || !isReadingSteadily(before.commits, steps, nowMs) ||
+        seen.committed - from <= kStepsPlausible * steps.largest + kMarkersMax)
         return std::nullopt;
     const qint64 firstUnread = firstUnreadOf(before, seen);
-    const qint64 start = std::max(before.position, seen.committed - steps.largest);
+    // A commit comes late, so even the start that the previous reading saw may be a later one.
+    const qint64 seenStart = before.position <= seen.committed ? before.position : firstUnread;
+    const qint64 start = std::max(seenStart, seen.committed - steps.largest);
     return Step{.markers = firstUnread - from, .expired = start - firstUnread, .read = seen.committed - start};
 }
 

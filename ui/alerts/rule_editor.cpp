@@ -1,7 +1,6 @@
 #include "ui/alerts/rule_editor.h"
 
 #include "models/alerts/alert_changes.h"
-#include "models/alerts/rule_duration.h"
 #include "models/base/format.h"
 #include "models/base/moment.h"
 #include "models/base/names.h"
@@ -110,7 +109,7 @@ void RuleEditor::fill(const Rule& rule) {
 
 models::Result<Rule> RuleEditor::wanted() const {
     auto rule = TRY(withLimit(chosen(), m_limit->text()));
-    rule = TRY(withDuration(rule, m_duration->text()));
+    rule.forMs = TRY(models::parseDuration(m_duration->text()));
     if (!rule.spec().takesPattern())
         return rule;
     rule.pattern = m_pattern->isEnabled() ? m_pattern->text().trimmed() : m_pattern->text();
@@ -132,8 +131,6 @@ QString RuleEditor::noteFor(const Rule& rule) const {
                                  : tr("In a name, * matches any text. This matches %1 of %2 topics now.");
         sentences.append(text.arg(models::format::count(matching), models::format::count(names.size())));
     }
-    if (const QString delay = delayText(rule); !delay.isEmpty())
-        sentences.append(delay);
     return sentences.join(u' ');
 }
 
@@ -147,7 +144,7 @@ void RuleEditor::check() {
         widgets::setFieldState(field, valid ? widgets::FieldState::Neutral : widgets::FieldState::Invalid);
     };
     mark(m_limit, withLimit(chosen(), m_limit->text()).has_value());
-    mark(m_duration, withDuration(chosen(), m_duration->text()).has_value());
+    mark(m_duration, models::parseDuration(m_duration->text()).has_value());
 }
 
 } // namespace ui::alerts

@@ -446,6 +446,36 @@ private slots:
         QVERIFY(rig.peak(Quantity::ReadPerSecond) <= 20);
     }
 
+    void aJumpCountsAlthoughItsCommitCameAfterTheNextDeletion() {
+        Rig rig;
+        rig.poll();
+        rig.run(100, 10);
+        const qint64 earlierBegin = rig.committed + 520;
+        rig.begin = earlierBegin + 400;
+        rig.run(4, 0);
+        rig.committed = earlierBegin + 50;
+        rig.run(1, 0);
+        QCOMPARE(rig.jumps(), (Jumps{{Jump::Kind::Expired, 520}}));
+        QVERIFY(rig.peak(Quantity::ReadPerSecond) <= 20);
+    }
+
+    void oneJumpThatPassedForReadingHidesNoLaterOnes() {
+        Rig rig;
+        rig.poll();
+        rig.run(100, 10);
+        rig.committed += 520; // The commit is seen before the deletion.
+        rig.run(1, 0);
+        rig.begin = rig.committed;
+        for (int deletion = 0; deletion < 3; ++deletion) {
+            rig.run(20, 10);
+            rig.begin = rig.committed + 520;
+            rig.run(4, 0);
+            rig.committed = rig.begin + 20;
+            rig.run(1, 0);
+        }
+        QCOMPARE(rig.jumps(), Jumps(3, {Jump::Kind::Expired, 520}));
+    }
+
     void theSpeedOfAGroupIsStillKnownAfterItsMessagesExpired() {
         Rig rig;
         rig.poll();
