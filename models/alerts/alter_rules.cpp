@@ -4,6 +4,7 @@
 #include "models/alerts/alert_operations.h"
 #include "models/alerts/rule_duration.h"
 #include "models/alerts/text.h"
+#include "models/base/moment.h"
 
 #include <QJsonArray>
 
@@ -137,7 +138,7 @@ Result<operations::Change> ruleToSet(const operations::Arguments& arguments, con
     if (arguments.has(u"limit"_s))
         rule = TRY(withLimit(rule, arguments.text(u"limit"_s)));
     if (arguments.has(u"for"_s))
-        rule = TRY(withDuration(rule, arguments.text(u"for"_s)));
+        rule.forMs = TRY(parseDuration(arguments.text(u"for"_s)));
     return operations::Change(AlterRules{.set = {rule}});
 }
 

@@ -1,6 +1,7 @@
 #include "ui/alerts/rule_editor.h"
 
 #include "models/alerts/alert_changes.h"
+#include "models/alerts/rule_duration.h"
 #include "models/base/format.h"
 #include "models/base/moment.h"
 #include "models/base/names.h"
@@ -131,6 +132,8 @@ QString RuleEditor::noteFor(const Rule& rule) const {
                                  : tr("In a name, * matches any text. This matches %1 of %2 topics now.");
         sentences.append(text.arg(models::format::count(matching), models::format::count(names.size())));
     }
+    if (const QString delay = delayText(rule); !delay.isEmpty())
+        sentences.append(delay);
     return sentences.join(u' ');
 }
 

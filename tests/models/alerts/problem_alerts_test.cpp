@@ -1,5 +1,4 @@
 // The rules for groups and topics, with the real judges.
-#include "models/alerts/rule_duration.h"
 #include "models/alerts/state_report.h"
 #include "tests/models/diagnosis/judged_cluster.h"
 #include "tests/support/test_registry.h"
@@ -233,7 +232,9 @@ private slots:
     }
 
     void aRuleHearsOfASilenceSoonerIfTheRateJustifiesIt() {
-        m_monitor->set(withDuration(defaultRule(Kind::Silent, u"a"_s), u"1min"_s).value());
+        Rule rule = defaultRule(Kind::Silent, u"a"_s);
+        rule.forMs = 60'000;
+        m_monitor->set(rule);
         reader().written = m_cluster->readers[u"healthy"_s].written = 0;
         QCOMPARE(after(55), u"");
         QCOMPARE(after(10), u"firing silent a");
@@ -244,16 +245,6 @@ private slots:
         m_cluster->readers[u"new"_s].speed = 0;
         QCOMPARE(after(200), u"firing stalled new");
         QCOMPARE(lastEvent()[u"title"].toString(), u"Firing: No commits (new) on payments");
-    }
-
-    void aDurationThatCannotBeKeptIsRefused() {
-        for (const Kind kind : {Kind::Stalled, Kind::Stopped, Kind::Behind, Kind::Rebalancing, Kind::Silent}) {
-            QVERIFY(!withDuration(defaultRule(kind), u"10s"_s));
-            QVERIFY(withDuration(defaultRule(kind), u"0"_s));
-        }
-        QCOMPARE(withDuration(defaultRule(Kind::Offline), u"10s"_s).value().forMs, 10'000);
-        for (const problems::KindSpec& spec : problems::allKinds())
-            QVERIFY(withDuration(defaultRule(spec.kind), typedDuration(spec.forMs)));
     }
 
     void aFiringRuleCountsFurtherLossesAndDeadLetters() {
