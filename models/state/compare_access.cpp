@@ -65,10 +65,13 @@ Result<QList<client::AclRule>> withoutIneffective(Comparison& comparison, QList<
     const auto dialect = TRY(access::readAclDialect(comparison.context, rules));
     rules.removeIf([&](const client::AclRule& rule) {
         const QString why = access::whyIneffective(rule, dialect);
+        // Without a denial, the other ACLs would give more access than the file means to.
+        const QString skipped = rule.permission == client::AclPermission::Deny
+                                    ? QString()
+                                    : Text::tr("These ACLs would match nobody here, and are skipped: %1.");
         if (!why.isEmpty())
             comparison.impossible(differenceOfAcls({rule}, true), Text::tr("This ACL cannot work: %1.").arg(why),
-                                  Text::tr("These ACLs would match nobody here, and are skipped: %1."),
-                                  access::sentenceOf(rule));
+                                  skipped, access::sentenceOf(rule));
         return !why.isEmpty();
     });
     return rules;

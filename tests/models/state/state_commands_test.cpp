@@ -152,6 +152,15 @@ private slots:
         }
     }
 
+    void fittingSkipsNoDenial() {
+        const QByteArray file = "acls:\n"
+                                "  - {principal: 'User:x', resource: group, name: g, operations: [Read]}\n"
+                                "  - {principal: 'User:x', resource: group, name: g, operations: [Read], "
+                                "permission: deny, host: localhost}\n";
+        const auto refused = samsa(u"state apply - -c dev --plan --fit"_s, file);
+        QVERIFY2(refused.code != 0 && refused.err.contains("This ACL cannot work"), refused.err.constData());
+    }
+
     void whatTemplatesAndOtherToolsWriteIsApplied() {
         const QByteArray file = "topics: {helm: {config: {retention.ms: 6.048e+08, max.message.bytes: 5.54288E6}}}\n";
         VERIFY_EXIT(apply(file), 0);
