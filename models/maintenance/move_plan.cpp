@@ -264,8 +264,8 @@ void warnOfBlockedWrites(const client::Assignment& targets, const Placement& pla
             if (entry.name == setting && entry.value.value_or(QString()).toInt() > count)
                 blocked.append(topic);
     if (!blocked.isEmpty())
-        plan.warnings.append(Text::tr("Until the new replicas have caught up, too few are in sync for "
-                                      "min.insync.replicas, so producers with acks=all have to wait: %1.")
+        plan.warnings.append(Text::tr("Unless min.insync.replicas is lowered until the new replicas have caught up, "
+                                      "producers with acks=all have to wait: %1.")
                                  .arg(changes::someOf(blocked)));
 }
 

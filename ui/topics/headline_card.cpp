@@ -53,7 +53,7 @@ HeadlineCard::HeadlineCard(QWidget* parent)
     words->addStretch();
     auto* figures = new QHBoxLayout;
     figures->setSpacing(kFigureGap);
-    m_last = addFigure(figures, tr("Last message"));
+    m_last = addFigure(figures, tr("Newest timestamp"));
     m_total = addFigure(figures, {});
     m_kept = addFigure(figures, tr("Kept for"));
     m_layout->addLayout(words, 1);
