@@ -52,6 +52,15 @@ qint64 CleanerModel::cleanableEnd(qint64 atMs, Writes writes) const {
     return end;
 }
 
+qint64 CleanerModel::cleanableEnd() const {
+    const qint64 end = cleanableEnd(m_nowMs, Writes::Stop);
+    // Times ignore an open transaction, because it may end at any moment.
+    const auto unstable = std::ranges::find_if(m_segments, [this](const Segment& segment) {
+        return m_survey.openTransaction && segment.next > *m_survey.openTransaction;
+    });
+    return unstable == m_segments.end() ? end : std::min(end, unstable->first);
+}
+
 bool CleanerModel::isOverdue(qint64 atMs, Writes writes) const {
     if (hasRolled(atMs, writes) && atMs >= overdueAtMs(m_settings, m_activeSinceMs))
         return true;

@@ -16,7 +16,7 @@ public:
                  qint64 cleanOffset, qint64 nowMs);
 
     /// The first offset that a run would leave alone now.
-    [[nodiscard]] qint64 cleanableEnd() const { return cleanableEnd(m_nowMs, Writes::Stop); }
+    [[nodiscard]] qint64 cleanableEnd() const;
     /// The first run that compacts everything below `offset`. Earlier runs can only delay it.
     [[nodiscard]] Due firstRunReaching(qint64 offset) const;
     /// What that run waits for.

@@ -146,8 +146,10 @@ private slots:
         auto one = withFiles({slice(0, kHour), slice(1, kHour, 900), slice(2, kMinute)}, {0, 10, 20});
         one.openTransaction = 25;
         QVERIFY(!compactionOf(one, compacting()).holds.any());
+        QCOMPARE(compactionOf(one, compacting()).removableRecords, 9.0);
         one.openTransaction = 5;
         const auto forecast = compactionOf(one, compacting());
+        QCOMPARE(forecast.removableRecords, 0.0);
         QVERIFY(forecast.holds.openTransaction && !forecast.next.isCertain);
     }
 
