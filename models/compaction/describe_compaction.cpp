@@ -123,9 +123,6 @@ Result<operations::Answer> describeCompaction(const operations::Arguments& argum
     if (!wanted.compact)
         answer.notes.append(
             QueryText::tr("Compaction is off. Add --set cleanup.policy=compact to see what it would remove."));
-    else if (wanted.deleteOld)
-        answer.notes.append(QueryText::tr("Compaction and retention are counted separately, so a message may be in "
-                                          "both figures."));
     if (wanted != inForce) {
         const auto sentences = compareCompaction(survey, inForce, wanted, survey.takenMs);
         answer.notes += sentences.losses + sentences.consequences + textsOf(sentences.harms) + sentences.warnings;

@@ -255,12 +255,8 @@ bool describeTopicCleanup(operations::Context& context, const client::TopicState
     else if (!limits.deleteOld && (changed.contains(u"retention.ms"_s) || changed.contains(u"retention.bytes"_s)))
         sentences.consequences.append(
             Text::tr("Retention has no effect, because cleanup.policy does not include delete."));
-    const qsizetype lossesToRetention = sentences.losses.size();
     if (changesCompaction(before, after))
         describeCompaction(context, topic, before, after, sentences);
-    if (lossesToRetention > 0 && sentences.losses.size() > lossesToRetention)
-        sentences.consequences.append(
-            Text::tr("Retention and compaction are counted separately, so a message may be in both figures."));
     return limits.hasRetentionLimit();
 }
 
