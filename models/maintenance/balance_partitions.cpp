@@ -109,7 +109,8 @@ void declareBalancePartitions(Registry& registry) {
          .title = Text::tr("Balance the brokers by size"),
          .description =
              Text::tr("It copies few bytes, keeps each partition in as many racks as now, and never makes the "
-                      "fullest broker fuller. Partitions that are moving or out of sync stay where they are."),
+                      "fullest broker fuller. A broker with a small or full disk receives less. Partitions that are "
+                      "moving or out of sync stay where they are."),
          .parameters =
              withThrottleParameters({{.name = u"topic"_s,
                                       .help = Text::tr("Move only replicas of this topic. The default is all topics."),

@@ -4,10 +4,47 @@
 #include "models/maintenance/broker_report.h"
 
 namespace models::maintenance {
+namespace {
+
+QMap<int, QList<client::LogDirectory>> directoriesWithSizes(const client::LogDirectories& all) {
+    QMap<int, QList<client::LogDirectory>> sized;
+    for (const auto& [broker, directories] : all.asKeyValueRange())
+        for (const auto& directory : directories.value_or(QList<client::LogDirectory>()))
+            if (!directory.offline && directory.totalBytes > 0 && directory.usableBytes >= 0)
+                sized[broker].append(directory);
+    return sized;
+}
+
+/// A disk may become half full, or a little fuller than all disks are on average. It may always lose a tenth of its
+/// free space, because brokers that share a file system are equally full.
+QMap<int, double> spaceToReceive(const client::LogDirectories& all) {
+    const auto sized = directoriesWithSizes(all);
+    double total = 0;
+    double free = 0;
+    for (const auto& directories : sized)
+        for (const auto& directory : directories) {
+            total += static_cast<double>(directory.totalBytes);
+            free += static_cast<double>(directory.usableBytes);
+        }
+    const auto spaceIn = [&](const client::LogDirectory& directory) {
+        const double reserve = std::min(0.5, 0.8 * free / total) * static_cast<double>(directory.totalBytes);
+        const auto usable = static_cast<double>(directory.usableBytes);
+        return std::max(usable / 10, usable - reserve);
+    };
+    // Kafka spreads new replicas over a broker's directories by their number, whatever space those have.
+    QMap<int, double> space;
+    for (const auto& [broker, directories] : sized.asKeyValueRange())
+        space.insert(broker,
+                     spaceIn(std::ranges::min(directories, {}, spaceIn)) * static_cast<double>(directories.size()));
+    return space;
+}
+
+} // namespace
 
 SizeBalancer::SizeBalancer(const ReplicaLayout& layout, const QStringList& topics, int tolerancePercent)
     : m_sizes(partitionSizes(layout.directories))
-    , m_placement(layout.metadata, m_sizes, layout.moves) {
+    , m_placement(layout.metadata, m_sizes, layout.moves)
+    , m_space(spaceToReceive(layout.directories)) {
     for (const auto& node : layout.metadata.brokers) {
         m_bytes[node.id] = m_placement.loads()[node.id].bytes + layout.hidden.value(node.id).bytes;
         m_mean += m_bytes[node.id];
@@ -62,13 +99,14 @@ bool SizeBalancer::moveBetween(int from, int to, int pass) {
     if (gap <= m_tolerance || (excess <= m_tolerance && room <= m_tolerance))
         return false;
     const qint64 limit = pass == 0 ? std::min(excess, room) : pass == 1 ? gap / 2 : gap * 3 / 4;
+    const double space = m_space.value(to, std::numeric_limits<double>::infinity());
     const auto candidates = m_candidates.value(from);
     // The limit only shrinks during a pass, so a replica that was passed over need not be looked at again.
     for (auto& next = m_next[{from, to}]; next < candidates.size(); ++next) {
         const auto& partition = candidates[next];
         const qint64 size = m_sizes.value(partition);
         const auto before = m_targets.value(partition, m_placement.original(partition).replicas);
-        if (size > limit || !before.contains(from) || before.contains(to))
+        if (size > limit || static_cast<double>(size) > space || !before.contains(from) || before.contains(to))
             continue;
         auto after = before;
         after.replace(after.indexOf(from), to);
@@ -77,6 +115,7 @@ bool SizeBalancer::moveBetween(int from, int to, int pass) {
         m_targets.insert(partition, after);
         m_bytes[from] -= size;
         m_bytes[to] += size;
+        m_space.insert(to, space - static_cast<double>(size));
         m_givers.insert(from);
         m_receivers.insert(to);
         return true;

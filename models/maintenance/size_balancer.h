@@ -14,6 +14,7 @@ inline constexpr int kUsualTolerancePercent = 10;
 ///
 /// A replica moves only if it is smaller than the gap between the two brokers, so no broker ends up fuller than the
 /// fullest was. A broker either gives or receives, so no byte moves twice and no broker grows before it shrinks.
+/// A broker whose disks are smaller or fuller than the others' receives less.
 class SizeBalancer {
 public:
     /// Only replicas of `topics` move, or those of all topics if it is empty.
@@ -32,6 +33,7 @@ private:
     Placement::Sizes m_sizes;
     Placement m_placement;
     QMap<int, qint64> m_bytes;
+    QMap<int, double> m_space; ///< What each broker may still receive, if it reports the size of its disks.
     qint64 m_mean = 0;
     qint64 m_tolerance = 0;
     QMap<int, QList<client::TopicPartition>> m_candidates; ///< The replicas that may leave each broker, largest first.
