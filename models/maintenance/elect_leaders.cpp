@@ -3,7 +3,9 @@
 #include "models/changes/cluster_reads.h"
 #include "models/changes/name_patterns.h"
 #include "models/maintenance/cluster_lookup.h"
+#include "models/maintenance/move_partitions.h"
 #include "models/maintenance/partition_text.h"
+#include "models/maintenance/placement.h"
 #include "models/maintenance/text.h"
 #include "models/operations/operation.h"
 #include "models/operations/shell_text.h"
@@ -29,6 +31,35 @@ int electedFor(const client::PartitionState& state, bool unclean, const client::
     return -1;
 }
 
+/// With other brokers than the partition has now, a new order would start a move or cancel one.
+Result<void> requireReorderable(const client::TopicPartition& partition, const client::PartitionState& state,
+                                const QList<int>& order, const QString& title) {
+    const QString name = client::partitionName(partition);
+    if (order.isEmpty() || !std::ranges::is_permutation(order, state.replicas))
+        return fail(ErrorCode::Refused, title, Text::tr("the replicas of %1 have moved").arg(name));
+    if (state.inSync.size() < state.replicas.size())
+        return fail(ErrorCode::Refused, title, Text::tr("a replica of %1 is out of sync").arg(name));
+    return {};
+}
+
+/// Adds what the new orders mean, and their undo. `earlier` has the orders that they replace.
+void describeOrders(const ElectLeaders& change, const client::Assignment& earlier, bool restoresLeaders,
+                    Context& context, Plan& plan) {
+    plan.title = plan.action = Text::tr("Change leaders");
+    plan.doneText = Text::tr("Changed the leaders of %1").arg(plan.target);
+    plan.headline = Text::tr("Other replicas will lead %1.").arg(plan.target);
+    plan.consequences.append(Text::tr("The new leaders become the preferred replicas, so they lead again after a "
+                                      "restart."));
+    plan.command.prepend(context.kafkaCommand("kafka-reassign-partitions.sh",
+                                              u"--execute --additional "_s + reassignmentOption(change.orders)) +
+                         u'\n');
+    plan.hasSteps = true;
+    plan.undo = ElectLeaders{false, earlier.keys(), earlier};
+    plan.undoIsPartial = !restoresLeaders;
+    plan.undoText = restoresLeaders ? Text::tr("Undo restores the earlier leaders.")
+                                    : Text::tr("Undo restores the earlier preferred replicas, and they will lead.");
+}
+
 Result<Change> electionFromArguments(const Arguments& arguments, Context& context) {
     ElectLeaders change{arguments.flag(u"unclean"_s), TRY(parsePartitions(arguments.texts(u"partition"_s)))};
     const QStringList topics = TRY(changes::topicsNamed(context, arguments.texts(u"topic"_s)));
@@ -48,18 +79,25 @@ ChangeType ElectLeaders::type() {
 }
 
 Result<ElectLeaders> ElectLeaders::fromJson(const QJsonObject& json) {
-    return ElectLeaders{json[u"unclean"].toBool(), partitionsFromJson(json[u"partitions"])};
+    return ElectLeaders{json[u"unclean"].toBool(), partitionsFromJson(json[u"partitions"]),
+                        TRY(MovePartitions::fromJson(json[u"reorder"].toObject())).targets};
 }
 
 QJsonObject ElectLeaders::toJson() const {
-    return {{u"kind"_s, u"ElectLeaders"_s}, {u"unclean"_s, unclean}, {u"partitions"_s, partitionsToJson(partitions)}};
+    QJsonObject json{
+        {u"kind"_s, u"ElectLeaders"_s}, {u"unclean"_s, unclean}, {u"partitions"_s, partitionsToJson(partitions)}};
+    if (!orders.isEmpty())
+        json.insert(u"reorder"_s, MovePartitions{.targets = orders}.toJson());
+    return json;
 }
 
 QList<QStringList> ElectLeaders::commands() const {
     QStringList words = QStringList{u"partition"_s, u"elect"_s} + partitionNames(partitions);
     if (unclean)
         words.append(u"--unclean"_s);
-    return {words};
+    if (orders.isEmpty())
+        return {words};
+    return MovePartitions{.throttle = kUsualThrottle, .targets = orders}.commands() << words;
 }
 
 Result<Plan> ElectLeaders::plan(Context& context) const {
@@ -71,15 +109,26 @@ Result<Plan> ElectLeaders::plan(Context& context) const {
     QJsonArray list;
     QStringList facts{u"elect"_s};
     QSet<client::TopicPartition> seen;
+    client::Assignment earlier;
+    bool restoresLeaders = true;
     for (const auto& partition : partitions.isEmpty() ? states.keys() : partitions) {
         const QString name = client::partitionName(partition);
         if (!states.contains(partition))
             return fail(ErrorCode::NotFound, plan.title, Text::tr("there is no partition %1").arg(name));
         const auto state = states.value(partition);
-        const int elected = electedFor(state, unclean, metadata);
+        const auto order = orders.value(partition, state.replicas);
+        const bool reorders = order != state.replicas;
+        const int elected = reorders ? order.value(0) : electedFor(state, unclean, metadata);
         if (elected < 0 || seen.contains(partition))
             continue;
         seen.insert(partition);
+        if (reorders) {
+            TRY(requireReorderable(partition, state, order, plan.title));
+            decided.orders.insert(partition, order);
+            earlier.insert(partition, state.replicas);
+            facts.append(brokerList(state.replicas));
+        }
+        restoresLeaders = restoresLeaders && reorders && state.leader == state.replicas.first();
         decided.partitions.append(partition);
         list.append(QJsonObject{{u"topic"_s, partition.topic}, {u"partition"_s, partition.partition}});
         facts.append(name + u'@' + QString::number(elected));
@@ -117,6 +166,8 @@ Result<Plan> ElectLeaders::plan(Context& context) const {
                        .replace(u" --command-config "_s, u" --admin.config "_s);
     plan.safety = unclean ? Safety::Destructive : Safety::Safe;
     plan.undoText = Text::tr("Cannot be undone.");
+    if (!earlier.isEmpty())
+        describeOrders(decided, earlier, restoresLeaders, context, plan);
     plan.expectation = fingerprint(facts);
     plan.change = decided;
     return plan;
@@ -124,6 +175,8 @@ Result<Plan> ElectLeaders::plan(Context& context) const {
 
 Result<QString> ElectLeaders::apply(const client::ApprovedPlan& approved, Context& context) const {
     auto* cluster = TRY(maintenanceOf(context));
+    if (!orders.isEmpty())
+        TRY(cluster->reassign(approved, orders));
     TRY(cluster->electLeaders(approved, partitions, unclean));
     return QString();
 }
@@ -132,7 +185,7 @@ Result<Verified> ElectLeaders::verify(const Plan& /*plan*/, Context& context) co
     const auto states = changes::partitionStates(TRY(changes::metadataOf(context)));
     const auto led = std::ranges::count_if(partitions, [&](const auto& each) {
         const auto state = states.value(each);
-        return state.leader >= 0 && (unclean || state.leader == state.replicas.value(0));
+        return state.leader >= 0 && (unclean || state.leader == orders.value(each, state.replicas).value(0));
     });
     return Verified{Text::tr("%n new leader(s)", nullptr, static_cast<int>(led)), led == partitions.size()};
 }
