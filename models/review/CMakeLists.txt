@@ -5,7 +5,8 @@ samsa_qt_library(models_review
     check_availability.cpp check_outages.cpp replica_layout.cpp
     check_cleaning.cpp
     check_consumers.cpp consumer_limits.cpp read_groups.cpp
-    check_disks.cpp check_skew.cpp disk_forecast.cpp read_storage.cpp topic_storage.cpp
+    check_disks.cpp check_leaders.cpp check_skew.cpp disk_forecast.cpp read_storage.cpp size_limits.cpp
+    topic_storage.cpp
     check_waste.cpp
     facts.cpp finding.cpp open_clients.cpp read_facts.cpp review.cpp review_cluster.cpp review_log.cpp
     review_report.cpp reviewer.cpp

@@ -2,8 +2,8 @@
 #include "models/changes/batch_change.h"
 #include "models/operations/harm.h"
 #include "models/review/disk_forecast.h"
+#include "models/review/size_limits.h"
 #include "models/review/text.h"
-#include "models/topics/alter_config.h"
 
 namespace models::review {
 
@@ -11,26 +11,21 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr qint64 kMebibyte = 1 << 20;
-constexpr qint64 kGibibyte = 1 << 30;
 constexpr int kSevereFullDays = 14;
-
-qint64 roundedUpTo(qint64 bytes, qint64 unit) {
-    return std::max<qint64>(1, (bytes + unit - 1) / unit) * unit;
-}
-
-client::ConfigChange bytesSetting(const QString& name, qint64 bytes) {
-    return {client::ConfigChange::Op::Set, name, QString::number(bytes)};
-}
 
 /// Whether only retention keeps the topic from filling the brokers' disks, and people choose that retention.
 bool mayPileUp(const StoredTopic& topic) {
     return !topic.isManaged && !topic.isTiered && !topic.cleanup.compact;
 }
 
-operations::Harm sizeLimitHarm() {
-    return {operations::HarmKind::DataLoss,
-            Text::tr("Once a partition reaches its limit, retention deletes messages that are kept now.")};
+Fix limitingFix(const QString& sentence, const QList<SizeLimit>& limits) {
+    QList<operations::Change> changes;
+    for (const auto& limit : limits)
+        changes.append(limit.change());
+    const operations::Harm harm{
+        operations::HarmKind::DataLoss,
+        Text::tr("Once a partition reaches its limit, retention deletes messages that are kept now.")};
+    return {sentence, Text::tr("Limit the size"), changes::makeHarmfulBatch(changes, harm), limitsTable(limits)};
 }
 
 /// A fix, with the volumes and the growth that it leaves.
@@ -71,50 +66,31 @@ std::optional<DiskRemedy> remedyByMoving(const Facts& facts, const QList<Volume>
     return remedy;
 }
 
-/// Keeps the topic at the size of its largest partition. Retention deletes whole segments, so they must be smaller.
-/// But Kafka refuses a batch that is larger than a segment.
-operations::Change holdAtItsSize(StoredTopic& topic, qint64 batchBytesMax) {
-    constexpr qint64 kSegmentsPerPartition = 8;
-    auto& cleanup = topic.cleanup;
-    const qint64 limit = roundedUpTo(topic.largestPartitionBytes, kMebibyte);
-    const qint64 segmentBytes = roundedUpTo(std::max(limit / kSegmentsPerPartition, batchBytesMax), kMebibyte);
-    topics::AlterConfig change{{client::ResourceKind::Topic, topic.name}, {}};
-    if (cleanup.retentionBytes < 0 || limit < cleanup.retentionBytes) {
-        cleanup.retentionBytes = limit;
-        change.changes.append(bytesSetting(u"retention.bytes"_s, limit));
-    }
-    if (segmentBytes < cleanup.segmentBytes) {
-        cleanup.segmentBytes = segmentBytes;
-        change.changes.append(bytesSetting(u"segment.bytes"_s, segmentBytes));
-    }
-    return change.changes.isEmpty() ? operations::Change() : operations::Change(change);
-}
-
-/// Returns nothing if the first disk would fill about as soon.
-std::optional<DiskRemedy> remedyByLimiting(const Facts& facts, QList<StoredTopic> topics, const QList<Volume>& volumes,
-                                           const FillingDisks& filling) {
-    QList<operations::Change> limits;
-    QString name;
-    for (auto& topic : topics) {
-        if (!filling.topics.contains(topic.name) || !mayPileUp(topic) || !topic.cleanup.deleteOld || !topic.hasSize())
-            continue;
-        const auto batchBytesMax = facts.settingsOf(topic.name)->number(u"max.message.bytes"_s);
-        if (const auto change = holdAtItsSize(topic, batchBytesMax.value_or(topic.cleanup.maxMessageBytes))) {
-            limits.append(change);
-            name = topic.name;
-        }
-    }
-    const auto growths = growthsOf(facts, topics);
+/// Keeps the growing topics at their size, or at down to half of it if their segments leave no room for more. Returns
+/// nothing if the first disk would fill about as soon.
+std::optional<DiskRemedy> remedyByLimiting(const Facts& facts, const QList<StoredTopic>& topics,
+                                           const QList<Volume>& volumes, Growths growths, const FillingDisks& filling) {
+    constexpr double kFreeShare = 0.75; // The rest is for other topics, and for the time until retention runs.
+    QList<LimitRange> ranges;
+    for (const auto& topic : topics)
+        if (filling.topics.contains(topic.name) && mayPileUp(topic) && topic.hasSize())
+            ranges.append({&topic, topic.largestPartitionBytes / 2, topic.largestPartitionBytes});
+    auto limits = limitsThatFit(facts, ranges, kFreeShare, [&growths](const client::TopicPartition& partition) {
+        return growths.value(partition).gainAfter(2 * kForecastDays);
+    });
+    limits.removeIf([](const SizeLimit& limit) { return limit.change().changes.isEmpty(); });
+    for (const auto& limit : std::as_const(limits))
+        for (const auto& [partition, log] : limit.topic->logs)
+            growths[partition].gainMax = std::min(growths[partition].gainMax, limit.gainMax(log));
     if (limits.isEmpty() ||
         daysUntilFull(filling.volumes.first(), growths).value_or(2 * kForecastDays) < 2 * filling.days)
         return std::nullopt;
-    const QString sentence =
-        limits.size() == 1
-            ? Text::tr("Keep %1 at its present size, so that new messages push out the oldest.").arg(name)
-            : Text::tr("Keep %Ln topic(s) at their present size, so that new messages push out the oldest.", nullptr,
-                       static_cast<int>(limits.size()));
-    return DiskRemedy{
-        {sentence, Text::tr("Limit the size"), changes::makeHarmfulBatch(limits, sizeLimitHarm())}, volumes, growths};
+    const QString sentence = limits.size() == 1
+                                 ? Text::tr("Limit the size of %1, so that new messages push out the oldest.")
+                                       .arg(limits.first().topic->name)
+                                 : Text::tr("Limit the size of %Ln topic(s), so that new messages push out the oldest.",
+                                            nullptr, static_cast<int>(limits.size()));
+    return DiskRemedy{limitingFix(sentence, limits), volumes, growths};
 }
 
 PlainTable growthColumns(const QString& title) {
@@ -192,7 +168,7 @@ Result<Checked> checkFillingDisks(const Facts& facts) {
     const auto topics = storedTopics(facts);
     const auto growths = growthsOf(facts, topics);
     const auto filling = fillingDisks(volumes, growths);
-    Certainty completeness = directoryCompleteness(facts);
+    Certainty completeness = volumeCompleteness(facts);
     for (const auto& topic : topics)
         if (completeness.isExact())
             completeness = growthCompleteness(facts, topic);
@@ -213,7 +189,7 @@ Result<Checked> checkFillingDisks(const Facts& facts) {
                       facts.nowMs + std::llround(filling.days * kStorageDayMs)};
     auto remedy = remedyByMoving(facts, volumes, growths);
     if (!remedy)
-        remedy = remedyByLimiting(facts, topics, volumes, filling);
+        remedy = remedyByLimiting(facts, topics, volumes, growths, filling);
     if (remedy) {
         finding.fix = remedy->fix;
         const auto fixed = std::ranges::find_if(remedy->volumes, [&first](const Volume& volume) {
@@ -263,19 +239,36 @@ bool waitsForFutureMessage(const Facts& facts, const StoredTopic& topic) {
            std::ranges::any_of(topic.logs, isFarAhead);
 }
 
-topics::AlterConfig limitAboveItsSize(const StoredTopic& topic) {
-    topics::AlterConfig limit{
-        {client::ResourceKind::Topic, topic.name},
-        {bytesSetting(u"retention.bytes"_s, roundedUpTo(2 * topic.largestPartitionBytes, kGibibyte))}};
-    if (!topic.cleanup.deleteOld)
-        limit.changes.append({client::ConfigChange::Op::Set, u"cleanup.policy"_s, u"delete"_s});
-    return limit;
+/// Where the disks allow it, the limit deletes nothing for a year.
+LimitRange rangeAboveItsSize(const Facts& facts, const StoredTopic& topic) {
+    constexpr qint64 kGibibyte = 1 << 30;
+    constexpr int kYearDays = 365;
+    const qint64 size = topic.largestPartitionBytes;
+    qint64 most = std::max(2 * size, kGibibyte);
+    for (const auto& [partition, log] : topic.logs)
+        most = std::max(most, log.bytes + std::llround(kYearDays * bytesPerDayOf(facts, partition)));
+    return {&topic, size + size / 10, most};
+}
+
+Fix limitAboveTheirSize(const Facts& facts, const QList<StoredTopic>& growing) {
+    constexpr double kFreeShare = 0.5;
+    if (!facts.directories || !std::ranges::all_of(growing, &StoredTopic::hasSize))
+        return {Text::tr("Set retention.bytes.")};
+    QList<LimitRange> ranges;
+    for (const auto& topic : growing)
+        ranges.append(rangeAboveItsSize(facts, topic));
+    const auto limits = limitsThatFit(facts, ranges, kFreeShare, [](const client::TopicPartition&) {
+        return std::numeric_limits<double>::infinity();
+    });
+    if (limits.isEmpty())
+        return {Text::tr("Enlarge the disks, or choose a retention that deletes messages. The disks have no room for "
+                         "a limit above the present size.")};
+    return limitingFix(Text::tr("Limit the size of each partition. Nothing is deleted now."), limits);
 }
 
 /// The caller adds the sentence and the headline.
 Finding growthFinding(const Facts& facts, const QList<StoredTopic>& growing) {
     Finding finding{.severity = Severity::Moderate, .evidence = {.table = growthColumns(Text::tr("Topic"))}};
-    QList<operations::Change> limits;
     for (const auto& topic : growing) {
         const bool hasGain = topic.hasSize() && growthCompleteness(facts, topic).isExact();
         finding.subjects.append(topic.name);
@@ -284,13 +277,8 @@ Finding growthFinding(const Facts& facts, const QList<StoredTopic>& growing) {
              {{topic.name},
               bytesCell(topic.hasSize() ? topic.bytes : -1),
               hasGain ? gainCell(dailyGainOnAllReplicas(facts, topic)) : bytesCell(-1)}});
-        limits.append(limitAboveItsSize(topic));
     }
-    if (facts.directories && std::ranges::all_of(growing, &StoredTopic::hasSize))
-        finding.fix = {Text::tr("Limit each partition to at least twice its present size. Nothing is deleted now."),
-                       Text::tr("Set a limit"), changes::makeHarmfulBatch(limits, sizeLimitHarm())};
-    else
-        finding.fix = {Text::tr("Set retention.bytes.")};
+    finding.fix = limitAboveTheirSize(facts, growing);
     return finding;
 }
 

@@ -8,8 +8,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr qint64 kSkewBytesMin = 1'000'000;
-
 /// Whether one of `count` parts has at least four times the mean of the others.
 bool dominates(double part, double total, qsizetype count) {
     constexpr double kFactor = 4;
@@ -74,7 +72,7 @@ Result<Checked> checkSkewedPartitions(const Facts& facts) {
 struct BrokerHolding {
     int id = -1;
     qint64 bytes = 0;
-    qint64 capacity = 0;
+    double capacity = 0; ///< An elastic file system reports the largest integer.
     QMap<QString, qint64> byTopic = {};
 };
 
@@ -83,8 +81,10 @@ QList<BrokerHolding> holdingsOf(const Facts& facts) {
     for (const auto& [id, directories] : facts.directories->asKeyValueRange()) {
         BrokerHolding holding{id};
         for (const auto& directory : directories) {
-            holding.capacity += std::max<qint64>(0, directory.totalBytes);
+            holding.capacity += static_cast<double>(std::max<qint64>(0, directory.totalBytes));
             for (const auto& [partition, replica] : directory.replicas.asKeyValueRange()) {
+                if (replica.future)
+                    continue;
                 holding.bytes += replica.bytes;
                 holding.byTopic[partition.topic] += replica.bytes;
             }
@@ -97,9 +97,7 @@ QList<BrokerHolding> holdingsOf(const Facts& facts) {
 /// A broker with a larger disk may hold more.
 bool holdsFarMore(const BrokerHolding& fullest, const BrokerHolding& emptiest) {
     constexpr double kFactor = 1.5;
-    const double room = fullest.capacity > emptiest.capacity && emptiest.capacity > 0
-                            ? static_cast<double>(fullest.capacity) / static_cast<double>(emptiest.capacity)
-                            : 1;
+    const double room = emptiest.capacity > 0 ? std::max(1.0, fullest.capacity / emptiest.capacity) : 1;
     return fullest.bytes - emptiest.bytes >= kSkewBytesMin &&
            static_cast<double>(fullest.bytes) >= kFactor * room * static_cast<double>(emptiest.bytes);
 }
@@ -107,7 +105,7 @@ bool holdsFarMore(const BrokerHolding& fullest, const BrokerHolding& emptiest) {
 Finding skewedBrokersFinding(const QList<BrokerHolding>& holdings, const BrokerHolding& fullest,
                              const BrokerHolding& emptiest) {
     const qint64 gap = fullest.bytes - emptiest.bytes;
-    const bool takesTenthOfDisk = fullest.capacity > 0 && gap >= fullest.capacity / 10;
+    const bool takesTenthOfDisk = fullest.capacity > 0 && static_cast<double>(gap) >= fullest.capacity / 10;
     Finding finding{.severity = takesTenthOfDisk ? Severity::Moderate : Severity::Minor,
                     .subjects = {brokerSubject(fullest.id)},
                     .sentence = Text::tr("Broker %1 holds %2, and broker %3 only %4.")
@@ -153,7 +151,8 @@ Result<Checked> checkSkewedBrokers(const Facts& facts) {
 
 QList<Check> skewChecks() {
     return {{u"skewed-partitions"_s, Area::Disks, Text::tr("skewed partitions"), checkSkewedPartitions},
-            {u"skewed-brokers"_s, Area::Disks, Text::tr("skewed brokers"), checkSkewedBrokers}};
+            {u"skewed-brokers"_s, Area::Disks, Text::tr("skewed brokers"), checkSkewedBrokers},
+            leaderCheck()};
 }
 
 } // namespace models::review

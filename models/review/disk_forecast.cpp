@@ -38,6 +38,10 @@ void addDirectory(QList<Volume>& volumes, int broker, const client::LogDirectory
     volume->replicaBytes += bytesOfReplicas({directory});
 }
 
+bool reportsItsSize(const client::LogDirectory& directory) {
+    return !directory.offline && directory.totalBytes > 0 && directory.usableBytes >= 0;
+}
+
 double gainMaxOf(const StoredTopic& topic, const PartitionLog& log, const PartitionGrowth& growth) {
     const double bytesPerSecond = growth.bytesPerDay * 1000 / kStorageDayMs;
     const auto largest = topics::largestPartitionBytes(topic.cleanup, bytesPerSecond);
@@ -129,7 +133,7 @@ QList<Volume> volumesOf(const Facts& facts) {
     QMap<QString, QList<Volume>> byHost;
     for (const auto& broker : facts.metadata.brokers)
         for (const auto& directory : facts.directories->value(broker.id))
-            if (!directory.offline && directory.totalBytes > 0 && directory.usableBytes >= 0)
+            if (reportsItsSize(directory))
                 addDirectory(byHost[broker.host], broker.id, directory);
     QList<Volume> all;
     for (const auto& volumes : std::as_const(byHost))
@@ -137,13 +141,19 @@ QList<Volume> volumesOf(const Facts& facts) {
     return all;
 }
 
+Certainty volumeCompleteness(const Facts& facts) {
+    for (const auto& [broker, directories] : facts.directories->asKeyValueRange())
+        if (!std::ranges::all_of(directories, reportsItsSize))
+            return Certainty::atLeast(Text::tr("broker %1 did not report the size of a disk").arg(broker));
+    return directoryCompleteness(facts);
+}
+
 Growths growthsOf(const Facts& facts, const QList<StoredTopic>& topics) {
     Growths growths;
     for (const auto& topic : topics) {
         for (const auto& [partition, log] : topic.logs) {
             PartitionGrowth growth{static_cast<double>(std::max<qint64>(log.bytes, 0))};
-            // The offsets of a tiered topic say nothing about its local size.
-            if (!topic.isTiered)
+            if (!topic.isPartlyRemote)
                 growth.bytesPerDay = bytesPerDayOf(facts, partition);
             // Kafka Streams deletes what it has read from a repartition topic.
             if (!topic.name.endsWith(u"-repartition"))

@@ -19,6 +19,8 @@ struct Volume {
 };
 /// Directories that are offline or do not report their size are left out. The facts must have directories.
 QList<Volume> volumesOf(const Facts& facts);
+/// AtLeast if volumesOf() leaves out a disk.
+Certainty volumeCompleteness(const Facts& facts);
 
 /// One replica of a partition grows at a steady rate, until retention deletes as much as arrives.
 struct PartitionGrowth {

@@ -19,9 +19,12 @@ void readPastEnds(wire::AdminClient& admin, const Facts& facts, const QList<Stor
     for (const auto& topic : topics) {
         if (topic.isTiered) // A lookup could reach into remote storage.
             continue;
-        for (const auto& [partition, log] : topic.logs)
-            if (log.oldestMs > 0 && log.oldestMs < timeMs && (log.newestMs < 0 || log.newestMs >= timeMs))
+        for (const auto& [partition, log] : topic.logs) {
+            // Compaction removes old messages without moving the first offset.
+            const bool mayBeOlder = log.oldestMs < timeMs || topic.cleanup.compact;
+            if (log.oldestMs > 0 && mayBeOlder && (log.newestMs < 0 || log.newestMs >= timeMs))
                 queries.append({partition, client::OffsetAt::Timestamp, timeMs});
+        }
     }
     if (queries.isEmpty())
         return;

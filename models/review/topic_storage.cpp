@@ -22,10 +22,16 @@ bool isManagedTopic(const client::TopicState& topic) {
 topics::CleanupSettings storedCleanupOf(const Settings& settings) {
     static const QStringList names = topics::CleanupSettings::names();
     topics::SettingValues values;
-    for (const auto& name : names)
-        if (const QString value = settings.text(name); !value.isEmpty())
-            values.insert(name, value);
+    for (const auto& name : names) // An empty cleanup.policy is valid, and keeps everything.
+        if (const auto value = settings.entries.value(name).value)
+            values.insert(name, *value);
     return topics::CleanupSettings::of(values);
+}
+
+/// Without one, the brokers keep as much as remote storage does.
+bool hasLocalRetention(const Settings& settings) {
+    return settings.number(u"local.retention.ms"_s).value_or(-1) >= 0 ||
+           settings.number(u"local.retention.bytes"_s).value_or(-1) >= 0;
 }
 
 } // namespace
@@ -45,10 +51,12 @@ QList<StoredTopic> storedTopics(const Facts& facts) {
         const auto* settings = facts.settingsOf(state.name);
         if (settings == nullptr)
             continue;
+        const bool isTiered = settings->text(u"remote.storage.enable"_s) == u"true";
         StoredTopic topic{.name = state.name,
                           .state = &state,
                           .cleanup = storedCleanupOf(*settings),
-                          .isTiered = settings->text(u"remote.storage.enable"_s) == u"true",
+                          .isTiered = isTiered,
+                          .isPartlyRemote = isTiered && hasLocalRetention(*settings),
                           .isManaged = isManagedTopic(state),
                           .lastWriteMs = facts.uses.value(state.name).lastWriteMs};
         for (const auto& each : state.partitions) {
@@ -88,10 +96,10 @@ qint64 offsetsWrittenIn(const Facts& facts, const client::TopicPartition& partit
     const qint64 timeMs = facts.nowMs - days * kStorageDayMs;
     if (offsets <= 0 || log.oldestMs <= 0 || (log.newestMs >= 0 && log.newestMs < timeMs))
         return 0;
-    if (log.oldestMs >= timeMs)
-        return offsets;
     if (const qint64 end = facts.storage.pastEnds.value(partition).value(days, -1); end >= 0)
         return std::clamp<qint64>(log.end - end, 0, offsets);
+    if (log.oldestMs >= timeMs)
+        return offsets;
     // Without a lookup, the messages are taken to be spread evenly.
     const qint64 newestMs = log.newestMs < 0 ? facts.nowMs : log.newestMs;
     return std::llround(static_cast<double>(offsets) * static_cast<double>(newestMs - timeMs) /
@@ -108,21 +116,26 @@ double bytesWrittenIn(const Facts& facts, const client::TopicPartition& partitio
 
 double bytesPerDayOf(const Facts& facts, const client::TopicPartition& partition) {
     constexpr qint64 kQuietMs = 2 * kStorageDayMs;
-    constexpr double kBurstDays = 1.0 / 24;
+    constexpr qint64 kBurstMs = 3'600'000;
     constexpr double kSurge = 1.5; // A working day has less than this times the mean of its week.
     const auto log = facts.logs.value(partition);
     if ((log.newestMs >= 0 && facts.nowMs - log.newestMs > kQuietMs) ||
         !topics::whyNoTimeOfWrite(log.newestMs, facts.nowMs).isEmpty())
         return 0;
     const double ageDays = static_cast<double>(facts.nowMs - log.oldestMs) / kStorageDayMs;
-    // Less than an hour of messages may be one import, so it counts as the writes of a whole day.
-    const double days = ageDays < kBurstDays ? 1 : std::min<double>(ageDays, kGrowthDays);
+    // Messages that span less than an hour, or less than the silence since, may be one import. They count as the
+    // writes of a whole day.
+    const qint64 newestMs = log.newestMs < 0 ? facts.nowMs : std::min(log.newestMs, facts.nowMs);
+    const bool isBurst = newestMs - log.oldestMs < std::max(kBurstMs, facts.nowMs - newestMs);
+    const double days = std::clamp<double>(ageDays, isBurst ? 1 : 0, kGrowthDays);
     const double mean = bytesWrittenIn(facts, partition, kGrowthDays) / days;
     const double lastDay = bytesWrittenIn(facts, partition, 1);
     return lastDay > kSurge * mean ? lastDay : mean;
 }
 
 Certainty growthCompleteness(const Facts& facts, const StoredTopic& topic) {
+    if (topic.isPartlyRemote)
+        return Certainty::atLeast(Text::tr("%1 uses tiered storage").arg(topic.name));
     for (const auto& [partition, log] : topic.logs)
         if (const QString why = topics::whyNoTimeOfWrite(log.newestMs, facts.nowMs); !why.isEmpty())
             return Certainty::atLeast(Text::tr("in %1, %2").arg(topic.name, why));

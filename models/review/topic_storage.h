@@ -15,12 +15,16 @@ inline constexpr std::array kPastDays = {1, 3, 7, 14};
 inline constexpr int kGrowthDays = 7;
 /// A topic is idle after five weeks without a write. A monthly job pauses for less.
 inline constexpr int kIdleDays = 35;
+/// Less than this is never called skewed.
+inline constexpr qint64 kSkewBytesMin = 1'000'000;
 
 struct StoredTopic {
     QString name;
     const client::TopicState* state = nullptr; ///< It points into the facts.
     topics::CleanupSettings cleanup = {};
     bool isTiered = false;
+    /// It is tiered and has a local retention, so its offsets say nothing about its size on the brokers.
+    bool isPartlyRemote = false;
     /// Kafka, a registry, Connect, Streams or Debezium manages it, so people should leave its settings alone.
     bool isManaged = false;
     QList<std::pair<client::TopicPartition, PartitionLog>> logs = {};
@@ -45,7 +49,7 @@ double bytesWrittenIn(const Facts& facts, const client::TopicPartition& partitio
 /// The bytes that one replica is expected to receive each day. It is 0 after two days without a write, and where
 /// growthCompleteness() doubts the timestamps.
 double bytesPerDayOf(const Facts& facts, const client::TopicPartition& partition);
-/// AtLeast if the timestamps of a partition cannot tell how fast it grows.
+/// AtLeast if the offsets and timestamps of a partition cannot tell how fast it grows.
 Certainty growthCompleteness(const Facts& facts, const StoredTopic& topic);
 
 /// AtLeast if a broker did not report its log directories.
@@ -55,5 +59,7 @@ PlainCell gainCell(double bytes);
 
 /// The checks of check_skew.cpp, which diskChecks() includes.
 QList<Check> skewChecks();
+/// The check of check_leaders.cpp, which skewChecks() includes.
+Check leaderCheck();
 
 } // namespace models::review

@@ -5,6 +5,7 @@ samsa_test(models_review_test LABEL unit
     cleaning_test.cpp
     consumers_test.cpp
     facts_builder.cpp
+    leaders_test.cpp
     review_log_test.cpp
     review_test.cpp
     storage_test.cpp

@@ -1,4 +1,6 @@
 // The findings about disks and waste on real brokers, and their fixes.
+#include "models/changes/cluster_reads.h"
+#include "models/maintenance/elect_leaders.h"
 #include "models/operations/harm.h"
 #include "models/review/open_clients.h"
 #include "models/review/read_facts.h"
@@ -144,6 +146,57 @@ private slots:
             QTRY_COMPARE(found(kind).subjects, QStringList{u"events"_s});
         }
         QVERIFY(m_rig->run(u"topic delete", {{"topic", "events"}}).value().seen);
+    }
+
+    void aTableWhoseKeysAreRewrittenDoesNotFillTheDisk() {
+        constexpr qint64 kHourMs = 3'600'000;
+        QVERIFY(m_rig->create(u"table"_s));
+        for (const auto* setting : {"cleanup.policy=compact", "segment.ms=60000", "min.cleanable.dirty.ratio=0"})
+            QVERIFY(m_rig->run(u"topic set", {{"topic", "table"}, {"setting", setting}}));
+        QVERIFY(m_rig->write(u"table"_s, 5000, 300 * kOneDayMs));
+        QVERIFY(m_rig->write(u"table"_s, 10, 2 * kHourMs) && m_rig->write(u"table"_s, 10));
+        const auto oldestMs = [this] {
+            auto context = m_rig->context();
+            return review::readFacts(context).value().logs.value({u"table"_s, 0}).oldestMs;
+        };
+        QTRY_VERIFY_WITH_TIMEOUT(oldestMs() > QDateTime::currentMSecsSinceEpoch() - kOneDayMs, 60'000);
+        // The 20 kB that are left are two hours old, but only 20 of 5,020 offsets are.
+        QCOMPARE(found(u"disk-fills"_s, 1'000'000).subjects, QStringList());
+        QVERIFY(m_rig->run(u"topic delete", {{"topic", "table"}}).value().seen);
+    }
+
+    void skewedLeadersAreSpreadAndRestored() {
+        const auto leaders = [this] {
+            QList<int> ids;
+            auto context = m_rig->context();
+            for (const auto metadata = changes::metadataOf(context).value(); const auto& topic : metadata.topics)
+                for (const auto& partition : topic.partitions)
+                    if (topic.name == u"led" && partition.inSync.size() == 2)
+                        ids.append(partition.leader);
+            return ids;
+        };
+        QVERIFY(m_rig->run(u"topic create", {{"name", "led"}, {"partitions", "4"}, {"replicas", "2"}}));
+        maintenance::ElectLeaders gather;
+        for (int partition = 0; partition < 4; ++partition) {
+            gather.partitions.append({u"led"_s, partition});
+            gather.orders.insert({u"led"_s, partition}, {1, 2});
+        }
+        QVERIFY(m_rig->write(u"led"_s, 1500) && m_rig->run(gather));
+        QTRY_COMPARE(found(u"skewed-leaders"_s).subjects, (QStringList{u"broker 1"_s, u"led"_s}));
+        const auto fix = found(u"skewed-leaders"_s).fix.change;
+        QVERIFY(m_rig->run(fix).value().seen);
+        QTRY_COMPARE(leaders(), (QList{2, 2, 1, 1}));
+        QVERIFY(m_rig->undo().value().seen);
+        QTRY_COMPARE(leaders(), (QList{1, 1, 1, 1}));
+
+        QVERIFY(m_rig->run(u"partition assign", {{"assignment", "led-0=1"}}));
+        QTRY_COMPARE(leaders().size(), 3);
+        const auto hasMoved = [&] {
+            const auto plan = m_rig->plan(fix);
+            return !plan && plan.error().why == u"the replicas of led-0 have moved";
+        };
+        QTRY_VERIFY(hasMoved());
+        QVERIFY(m_rig->run(u"topic delete", {{"topic", "led"}}).value().seen);
     }
 
     void skewedBrokersAreBalanced() {

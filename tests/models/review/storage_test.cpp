@@ -57,6 +57,20 @@ void applySettings(FactsBuilder& cluster, const Finding& finding) {
                 cluster.set(change->resource.name, setting.name, setting.value);
 }
 
+/// What Kafka lets one partition grow to, at worst: its limit, and the segment that is deleted next.
+qint64 peakOf(const FactsBuilder& cluster, const QString& topic, qint64 oldSegmentBytes) {
+    const auto* settings = cluster.facts.settingsOf(topic);
+    return settings->number(u"retention.bytes"_s).value() +
+           std::max(oldSegmentBytes, settings->number(u"segment.bytes"_s).value());
+}
+
+void resizeDisks(FactsBuilder& cluster, qint64 totalBytes) {
+    for (auto& directories : *cluster.facts.directories) {
+        directories.first().usableBytes += totalBytes - directories.first().totalBytes;
+        directories.first().totalBytes = totalBytes;
+    }
+}
+
 bool wasLeftUnchecked(const FactsBuilder& cluster, const QString& kind) {
     return std::ranges::count(models::review::review(cluster.facts).gaps, kind, &Gap::kind) > 0;
 }
@@ -110,6 +124,83 @@ private slots:
         QCOMPARE(finding.sentence, u"A timestamp in the future stops retention in clicks."_s);
         applySettings(cluster, finding);
         QVERIFY(cluster.findings(u"unlimited-growth"_s).isEmpty());
+    }
+
+    void aLimitLeavesRoomForTheSegmentsThatExist() {
+        auto cluster = brokersOnTheirOwnHosts();
+        cluster.topic(u"clicks"_s).set(u"clicks"_s, u"retention.ms"_s, u"-1"_s);
+        writeEvenly(cluster, u"clicks"_s, {500 * kTestMb, 5}); // This is a single segment.
+        auto tight = cluster;
+        resizeDisks(tight, 600 * kTestMb);
+        QVERIFY(!tight.findings(u"disk-fills"_s).first().fix.change);
+
+        resizeDisks(cluster, 900 * kTestMb);
+        applySettings(cluster, cluster.findings(u"disk-fills"_s).value(0));
+        QVERIFY(peakOf(cluster, u"clicks"_s, 500 * kTestMb) < 900 * kTestMb);
+        QVERIFY(cluster.findings(u"disk-fills"_s).isEmpty());
+    }
+
+    void theLimitsOfAllPartitionsFitTheDisks() {
+        constexpr int kPartitions = 50;
+        auto cluster = brokersOnTheirOwnHosts();
+        for (const auto& name : {u"events"_s, u"audit"_s}) {
+            cluster.topic(name, kPartitions).set(name, u"retention.ms"_s, u"-1"_s);
+            for (int partition = 0; partition < kPartitions; ++partition)
+                writeEvenly(cluster, name, {.bytes = 20 * kTestMb, .fromDaysAgo = 300, .partition = partition});
+        }
+        auto tight = cluster;
+        resizeDisks(tight, 3 * kTestGb);
+        QVERIFY(!tight.findings(u"unlimited-growth"_s).first().fix.change);
+
+        resizeDisks(cluster, 20 * kTestGb);
+        applySettings(cluster, cluster.findings(u"unlimited-growth"_s).value(0));
+        const qint64 peak = peakOf(cluster, u"events"_s, 20 * kTestMb) + peakOf(cluster, u"audit"_s, 20 * kTestMb);
+        QVERIFY(kPartitions * peak < 12 * kTestGb);
+        QVERIFY(cluster.facts.settingsOf(u"events"_s)->number(u"retention.bytes"_s) > 40 * kTestMb);
+    }
+
+    void aLargeDiskKeepsAnotherYear() {
+        auto cluster = brokersOnTheirOwnHosts();
+        cluster.topic(u"events"_s).set(u"events"_s, u"retention.ms"_s, u"-1"_s);
+        writeEvenly(cluster, u"events"_s, {10 * kTestGb, 10});
+        applySettings(cluster, cluster.findings(u"unlimited-growth"_s).value(0));
+        QVERIFY(cluster.facts.settingsOf(u"events"_s)->number(u"retention.bytes"_s) > 370 * kTestGb);
+    }
+
+    void aLimitDoesNotWakeADormantRetentionTime() {
+        FactsBuilder cluster;
+        cluster.topic(u"ledger"_s).set(u"ledger"_s, u"cleanup.policy"_s, u""_s);
+        writeEvenly(cluster, u"ledger"_s, {10 * kTestMb, 100});
+        applySettings(cluster, cluster.findings(u"unlimited-growth"_s).value(0));
+        const auto* settings = cluster.facts.settingsOf(u"ledger"_s);
+        QCOMPARE(settings->text(u"cleanup.policy"_s), u"delete"_s);
+        QCOMPARE(settings->text(u"retention.ms"_s), u"-1"_s);
+    }
+
+    void anImportThatHasEndedIsNotRepeatedEveryHour() {
+        auto cluster = brokersOnTheirOwnHosts();
+        cluster.topic(u"import"_s);
+        writeEvenly(cluster, u"import"_s, {50 * kTestGb, 0.1, 0.09});
+        QVERIFY(cluster.findings(u"disk-fills"_s).isEmpty());
+        writeEvenly(cluster, u"import"_s, {50 * kTestGb, 0.1});
+        QCOMPARE(cluster.findings(u"disk-fills"_s).size(), 1);
+    }
+
+    void aTieredTopicIsForecastOrNamedAsAGap() {
+        auto cluster = clusterWithClicks(u"-1"_s);
+        cluster.set(u"clicks"_s, u"remote.storage.enable"_s, u"true"_s)
+            .set(u"clicks"_s, u"local.retention.ms"_s, u"-2"_s);
+        QCOMPARE(cluster.findings(u"disk-fills"_s).size(), 1);
+        QVERIFY(!cluster.findings(u"disk-fills"_s).first().fix.change);
+        cluster.set(u"clicks"_s, u"local.retention.ms"_s, u"86400000"_s);
+        QVERIFY(cluster.findings(u"disk-fills"_s).isEmpty() && wasLeftUnchecked(cluster, u"disk-fills"_s));
+    }
+
+    void aDiskWithoutASizeIsNamedAsAGap() {
+        auto cluster = brokersOnTheirOwnHosts();
+        QVERIFY(!wasLeftUnchecked(cluster, u"disk-fills"_s));
+        (*cluster.facts.directories)[2].append({.path = u"/failed"_s, .offline = true, .replicas = {}});
+        QVERIFY(wasLeftUnchecked(cluster, u"disk-fills"_s));
     }
 
     void noLimitIsChosenForAPartitionOfUnknownSize() {
@@ -208,6 +299,29 @@ private slots:
         for (const int partition : {3, 6})
             writeEvenly(cluster, u"orders"_s, {.bytes = 10 * kTestMb, .partition = partition});
         QCOMPARE(subjectsFound(cluster, u"skewed-brokers"_s), (QStringList{u"broker 1"_s, u"orders"_s}));
+    }
+
+    void aSmallDiskIsNotFilledToEvenOutTheBytes() {
+        constexpr int kPartitions = 60;
+        auto cluster = brokersOnTheirOwnHosts();
+        cluster.topic(u"orders"_s, kPartitions, 1);
+        for (int partition = 0; partition < kPartitions; partition += 3)
+            writeEvenly(cluster, u"orders"_s, {30 * kTestGb, 20, 10, partition});
+        auto& small = (*cluster.facts.directories)[3].first();
+        small.totalBytes = small.usableBytes = 210 * kTestGb;
+        const auto table = cluster.findings(u"skewed-brokers"_s).value(0).fix.table;
+        QCOMPARE(table.rows.value(2).key, u"3"_s);
+        QCOMPARE(table.rows.last().cells.last().text, format::bytes(90 * kTestGb));
+    }
+
+    void aCopyToAnotherDirectoryIsNotCountedTwice() {
+        auto cluster = brokersOnTheirOwnHosts();
+        cluster.topic(u"orders"_s, 9, 1);
+        for (const int partition : {0, 3, 6})
+            writeEvenly(cluster, u"orders"_s, {.bytes = 10 * kTestMb, .partition = partition});
+        const QString sentence = cluster.findings(u"skewed-brokers"_s).first().sentence;
+        (*cluster.facts.directories)[1].append({.path = u"/new"_s, .replicas = {{{u"orders"_s, 0}, {kTestMb, true}}}});
+        QCOMPARE(cluster.findings(u"skewed-brokers"_s).first().sentence, sentence);
     }
 
     void anIdleTopicHasNeitherWritesNorReaders() {
