@@ -89,10 +89,10 @@ void CleanupChoices::addChoice(const QString& policy, const QString& title, cons
     choice.button->setFont(strong);
     connect(choice.button, &QRadioButton::clicked, this, [this, policy] { choose(policy); });
     auto* aside = new widgets::PlainLabel(note, row, theme::Face::Text, theme::Ink::Secondary);
+    aside->setWordWrap(true);
     auto* head = new QHBoxLayout;
     head->addWidget(choice.button);
-    head->addWidget(aside->shrinkable());
-    head->addStretch(1);
+    head->addWidget(aside, 1);
     head->addWidget(choice.inUse);
 
     auto* grid = new QGridLayout;

@@ -4,6 +4,7 @@
 #include "models/masking/masker.h"
 #include "models/messages/record_cells.h"
 #include "models/serdes/decode.h"
+#include "ui/theme/text_line.h"
 #include "ui/widgets/button.h"
 #include "ui/widgets/label.h"
 #include "ui/widgets/many.h"
@@ -104,6 +105,21 @@ ExampleText exampleText(const KeyHistory& history, const KeyExample::Source& sou
     return text;
 }
 
+/// Each column is as wide as its texts, but a long value must leave room for the offset and the result.
+QHash<QString, int> exampleWidths(const models::PlainTable& table, const QFont& font) {
+    constexpr int kPadding = 22, kLeast = 70, kFieldMost = 100;
+    QHash<QString, int> widths;
+    for (qsizetype i = 0; i < table.columns.size(); ++i) {
+        int width = theme::textWidth(font, table.columns[i].title);
+        for (const auto& row : table.rows)
+            width = std::max(width, theme::textWidth(font, row.cells[i].text));
+        width = std::max(width + kPadding, kLeast);
+        const QString& id = table.columns[i].id;
+        widths.insert(id, id.startsWith(u"field") ? std::min(width, kFieldMost) : width);
+    }
+    return widths;
+}
+
 widgets::CellStyle exampleStyle(const QModelIndex& index) {
     const QString row = index.data(models::KeyRole).toString();
     const bool isFate = index.column() + 1 == index.model()->columnCount();
@@ -133,13 +149,13 @@ KeyExample::KeyExample(std::function<models::messages::Decoders()> decoders, QWi
     title->setElide(Qt::ElideNone);
     m_note->setWordWrap(true);
     head->addWidget(title);
-    head->addWidget(m_key);
-    head->addWidget(m_note, 1);
+    head->addWidget(m_key, 1);
     head->addWidget(m_another);
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 4, 0, 0);
     column->setSpacing(0);
     column->addLayout(head);
+    column->addWidget(m_note);
     column->addWidget(m_table);
     hide();
 }
@@ -183,8 +199,7 @@ void KeyExample::showTable(const models::PlainTable& table) {
     auto* model = new models::PlainTableModel(table.columns, this);
     model->setRows(table.rows);
     m_table->setSource(model);
-    const QHash<QString, int> widths{{u"offset"_s, 70}, {u"time"_s, 108},  {u"field1"_s, 76},
-                                     {u"field2"_s, 76}, {u"field3"_s, 76}, {u"fate"_s, 80}};
+    const auto widths = exampleWidths(table, theme::of(this).font(theme::Face::Strong));
     m_table->setNarrow(widths, {u"time"_s, u"field3"_s, u"field2"_s});
     m_table->setInitialWidths(widths, u"field1"_s);
     fitTable();

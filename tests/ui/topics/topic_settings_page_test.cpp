@@ -18,6 +18,7 @@
 #include <QDateTime>
 #include <QLineEdit>
 #include <QRadioButton>
+#include <QScrollBar>
 #include <QSignalSpy>
 #include <QTest>
 
@@ -272,6 +273,24 @@ private slots:
                                       "10,,person1@example.org,100,removed\n,,4 more,,removed\n"
                                       "20,,person2@example.org,200,removed\n30,,person3@example.org,300,removed\n"
                                       "40,,person4@example.org,400,stays"_s);
+    }
+
+    void aSmallWindowCutsNoText() {
+        show(300'000'000'000);
+        m_page->resize(856, 596); // This is what a window of 1024 by 700 leaves for a page.
+        take();
+        QTRY_VERIFY_WITH_TIMEOUT(said().contains(u"C-00042"), kWaitMs);
+        const auto cutTexts = [this] {
+            QStringList texts;
+            for (const auto* card : m_page->findChildren<QWidget*>())
+                if (card->accessibleName() == u"Cleanup")
+                    for (const auto* label : card->findChildren<ui::widgets::PlainLabel*>())
+                        if (label->isVisible() && !label->wordWrap() && label->shownIn(label->width()) != label->text())
+                            texts.append(label->text());
+            return texts;
+        };
+        QTRY_COMPARE(cutTexts(), QStringList());
+        QTRY_COMPARE(enabled<ui::widgets::TableView>(u"Values of one key"_s)->horizontalScrollBar()->maximum(), 0);
     }
 
     void theExampleIsMasked() {
