@@ -76,7 +76,7 @@ Result<Plan> BalancePartitions::plan(Context& context) const {
         consequences.append(Text::tr("The brokers hold %1 now, and %2 afterwards.").arg(before, range()));
         if (!balancer.isBalanced())
             warnings.append(Text::tr("Some brokers stay more than %1 % from the mean. The remaining replicas are too "
-                                     "large, would end up in fewer racks, or are not allowed to move.")
+                                     "large, find no room on a disk, would end up in fewer racks, or may not move.")
                                 .arg(tolerancePercent));
     }
     Plan plan = TRY(decided.move.plan(context));

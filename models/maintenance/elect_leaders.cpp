@@ -46,7 +46,7 @@ Result<void> requireReorderable(const client::TopicPartition& partition, const c
 void describeOrders(const ElectLeaders& change, const client::Assignment& earlier, bool restoresLeaders,
                     Context& context, Plan& plan) {
     plan.title = plan.action = Text::tr("Change leaders");
-    plan.doneText = Text::tr("Changed the leaders of %1").arg(plan.target);
+    plan.doneText = Text::tr("Changed leaders");
     plan.headline = Text::tr("Other replicas will lead %1.").arg(plan.target);
     plan.consequences.append(Text::tr("The new leaders become the preferred replicas, so they lead again after a "
                                       "restart."));
