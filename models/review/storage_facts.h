@@ -11,7 +11,7 @@ namespace models::review {
 
 struct StorageFacts {
     /// By partition and by age in days, the first offset that is younger. It has only the ages of kPastDays that fall
-    /// between the partition's oldest and newest message.
+    /// between the partition's oldest and newest message, and older ones for a compacted partition.
     QHash<client::TopicPartition, QMap<int, qint64>> pastEnds = {};
     /// By broker and by time, the bytes that it held while Samsa watched.
     QMap<int, QMap<qint64, double>> measuredBytes = {};
