@@ -471,6 +471,8 @@
     <translation>Ohne --operation oder --preset werden die ACLs des Principals für die Ressource für jede Operation entfernt.</translation></message>
   <message><source>Write messages</source>
     <translation>Nachrichten schreiben</translation></message>
+  <message><source>You are connected as %1 and would lose permission to change ACLs from %2, unless that is a super user.</source>
+    <translation>Sie sind als %1 verbunden und würden das Recht verlieren, von %2 aus ACLs zu ändern, sofern das kein Superuser ist.</translation></message>
   <message><source>You are connected as %1 and would lose permission to change ACLs, unless that is a super user.</source>
     <translation>Sie sind als %1 verbunden und würden die Berechtigung zum Ändern von ACLs verlieren, sofern das kein Superuser ist.</translation></message>
   <message><source>You are connected as %1. Edit this connection afterwards: its next login needs the new password.</source>
@@ -841,6 +843,14 @@
     <translation>Kein Mitglied las %1.</translation></message>
   <message><source>No member reads %1.</source>
     <translation>Kein Mitglied liest %1.</translation></message>
+  <message><source>No message is dated after %1.</source>
+    <translation>Keine Nachricht hat einen Zeitstempel nach %1.</translation></message>
+  <message><source>No message is dated between %1 and %2.</source>
+    <translation>Keine Nachricht hat einen Zeitstempel zwischen %1 und %2.</translation></message>
+  <message><source>No message is dated in this period.</source>
+    <translation>Keine Nachricht hat einen Zeitstempel in diesem Zeitraum.</translation></message>
+  <message><source>No message is dated then</source>
+    <translation>Kein Zeitstempel aus dieser Zeit</translation></message>
   <message><source>No messages</source>
     <translation>Keine Nachrichten</translation></message>
   <message><source>No messages in the known part of this period.</source>
@@ -1051,8 +1061,6 @@
     <translation>dem Austritt einiger Mitglieder</translation></message>
   <message><source>some members were replaced</source>
     <translation>dem Austausch einiger Mitglieder</translation></message>
-  <message><source>some messages arrived at other times than their timestamps say</source>
-    <translation>einige Nachrichten kamen zu anderen Zeiten an, als ihre Zeitstempel angeben</translation></message>
   <message><source>still open</source>
     <translation>dauert an</translation></message>
   <message><source>the commits before that time were not found</source>
@@ -1067,6 +1075,8 @@
     <translation>die Gruppe hat Nachrichten passiert, die möglicherweise ungelesen verfallen sind</translation></message>
   <message><source>the group's commits of that time have not been read</source>
     <translation>die Commits der Gruppe aus dieser Zeit wurden nicht gelesen</translation></message>
+  <message><source>the lag is that of the nearest polls</source>
+    <translation>der Lag stammt aus den nächstgelegenen Abfragen</translation></message>
   <message><source>the messages' timestamps do not tell when they arrived</source>
     <translation>die Zeitstempel der Nachrichten verraten nicht, wann sie angekommen sind</translation></message>
   <message><source>the oldest unread message is older than the period</source>
@@ -1079,6 +1089,8 @@
     <translation>heute, %1</translation></message>
   <message><source>unknown</source>
     <translation>unbekannt</translation></message>
+  <message><source>unread messages may have been deleted by then</source>
+    <translation>ungelesene Nachrichten waren bis dahin womöglich gelöscht</translation></message>
   <message><source>written</source>
     <translation>geschrieben</translation></message>
 </context>
@@ -1258,6 +1270,10 @@
     <translation>Die URL wird im Schlüsselbund gespeichert.</translation></message>
   <message><source>The URL is saved in the vault. Alerts are posted only while the vault is unlocked.</source>
     <translation>Die URL wird im Tresor gespeichert. Alarme werden nur gesendet, solange der Tresor entsperrt ist.</translation></message>
+  <message><source>The alert takes at least a minute, and longer for a slow topic or one that has paused before.</source>
+    <translation>Der Alarm braucht mindestens eine Minute, und länger bei einem Topic, das langsam ist oder schon pausiert hat.</translation></message>
+  <message><source>The alert waits until the problem cannot be a restart or a wave, which takes a minute or more.</source>
+    <translation>Der Alarm wartet, bis ein Neustart oder eine Welle ausgeschlossen ist. Das dauert mindestens eine Minute.</translation></message>
   <message><source>The cluster is not changed.</source>
     <translation>Der Cluster wird nicht geändert.</translation></message>
   <message><source>The figure is back within the rule's limit.</source>
@@ -3226,8 +3242,6 @@
     <translation>Jetzt bereit für Compaction</translation></message>
   <message><source>Compacted in the end</source>
     <translation>Am Ende entfernt</translation></message>
-  <message><source>Compaction and retention are counted separately, so a message may be in both figures.</source>
-    <translation>Compaction und Retention werden getrennt gezählt, daher kann eine Nachricht in beiden Zahlen stecken.</translation></message>
   <message><source>Compaction can start at any time.</source>
     <translation>Die Compaction kann jederzeit beginnen.</translation></message>
   <message><source>Compaction has nothing to remove</source>
@@ -6001,6 +6015,8 @@
     <translation>%1 liest %2, während Producer %3 schreiben. Bisher reichte das Tempo, es kann also eine vorübergehende Welle sein.</translation></message>
   <message><source>%1: %2</source><comment>a partition and its verdict</comment>
     <translation>%1: %2</translation></message>
+  <message><source>A Samsa that has watched the group for longer has recorded this problem.</source>
+    <translation>Ein Samsa, das die Gruppe länger beobachtet, hat dieses Problem aufgezeichnet.</translation></message>
   <message><source>A change that another client made %1 may be the cause.</source>
     <translation>Eine Änderung, die ein anderer Client %1 vorgenommen hat, könnte die Ursache sein.</translation></message>
   <message><source>A change that was made with Samsa %1 may be the cause.</source>
@@ -6073,6 +6089,8 @@
     <translation>Suchen Sie in den Logs der Mitglieder nach Abstürzen und nach Verarbeitungsschritten, die länger als max.poll.interval.ms dauern.</translation></message>
   <message><source>Check the members' logs to see what they are waiting for.</source>
     <translation>Sehen Sie in den Logs der Mitglieder nach, worauf sie warten.</translation></message>
+  <message><source>Check the members' logs.</source>
+    <translation>Prüfen Sie die Logs der Mitglieder.</translation></message>
   <message><source>Check what the members subscribe to. If they no longer need the topic, these offsets are just leftovers.</source>
     <translation>Prüfen Sie, was die Mitglieder abonnieren. Brauchen sie das Topic nicht mehr, sind diese Offsets nur Überbleibsel.</translation></message>
   <message><source>Check whether its process is running.</source>
@@ -6191,6 +6209,8 @@
     <translation>Noch unbekannt</translation></message>
   <message><source>Nothing has been committed in %1 for %2.</source>
     <translation>In %1 wurde seit %2 nichts committet.</translation></message>
+  <message><source>Nothing has been committed there for %1, although messages wait.</source>
+    <translation>Dort wurde %1 lang nichts committet, obwohl Nachrichten warten.</translation></message>
   <message><source>Nothing is committed in %1.</source>
     <translation>In %1 ist nichts committet.</translation></message>
   <message><source>Offset %1 of %2 is committed, but the partition ends at %3: the topic was recreated, or has lost messages.</source>
@@ -6267,12 +6287,14 @@
     <translation>Die Gruppe ist nicht im Rückstand, hat aber Nachrichten übersprungen.</translation></message>
   <message><source>The group is stuck in %1, and a member has left.</source>
     <translation>Die Gruppe hängt in %1 fest, und ein Mitglied hat sie verlassen.</translation></message>
+  <message><source>The group is stuck in %1, or commits only rarely.</source>
+    <translation>Die Gruppe hängt in %1 fest oder committet nur selten.</translation></message>
   <message><source>The group is stuck in %1.</source>
     <translation>Die Gruppe hängt in %1 fest.</translation></message>
   <message><source>The group is stuck in a rebalance.</source>
     <translation>Die Gruppe hängt in einem Rebalancing fest.</translation></message>
-  <message><source>The group is too slow, and is losing messages.</source>
-    <translation>Die Gruppe ist zu langsam und verliert Nachrichten.</translation></message>
+  <message><source>The group is too slow, and has lost messages.</source>
+    <translation>Die Gruppe ist zu langsam und hat Nachrichten verloren.</translation></message>
   <message><source>The group keeps rebalancing.</source>
     <translation>Die Gruppe ist immer wieder im Rebalancing.</translation></message>
   <message><source>The group keeps rereading the same messages in %1.</source>
@@ -6411,6 +6433,8 @@
     <translation>evtl. gedrosselt</translation></message>
   <message><source>more traffic</source>
     <translation>mehr Traffic</translation></message>
+  <message><source>no commits</source>
+    <translation>keine Commits</translation></message>
   <message><source>no member</source>
     <translation>kein Mitglied</translation></message>
   <message><source>no offsets</source>
@@ -11328,6 +11352,8 @@
     <translation><numerusform>%n Quota ändern</numerusform><numerusform>%n Quotas ändern</numerusform></translation></message>
   <message><source>Change all topics, also internal ones.</source>
     <translation>Alle Topics ändern, auch interne.</translation></message>
+  <message><source>Change leaders</source>
+    <translation>Leader ändern</translation></message>
   <message><source>Change or remove the replication throttle</source>
     <translation>Drosselung der Replikation ändern oder entfernen</translation></message>
   <message><source>Change quota</source>
@@ -11338,6 +11364,8 @@
     <translation>Replikationsfaktor von Topics ändern</translation></message>
   <message><source>Change throttle</source>
     <translation>Drosselung ändern</translation></message>
+  <message><source>Changed leaders</source>
+    <translation>Leader geändert</translation></message>
   <message><source>Changed the quota of %1</source>
     <translation>Quota von %1 geändert</translation></message>
   <message><source>Changes the leader of %1. Clients switch over by themselves, and no data is copied.</source>
@@ -11446,8 +11474,8 @@
     <translation>Synchron</translation></message>
   <message><source>Include the partitions of this topic.</source>
     <translation>Die Partitionen dieses Topics einbeziehen.</translation></message>
-  <message><source>It copies few bytes, keeps each partition in as many racks as now, and never makes the fullest broker fuller. Partitions that are moving or out of sync stay where they are.</source>
-    <translation>Kopiert wenige Bytes, hält jede Partition in so vielen Racks wie jetzt und macht den vollsten Broker nie voller. Partitionen, die verschoben werden oder nicht synchron sind, bleiben, wo sie sind.</translation></message>
+  <message><source>It copies few bytes, keeps each partition in as many racks as now, and never makes the fullest broker fuller. A broker with a small or full disk receives less. Partitions that are moving or out of sync stay where they are.</source>
+    <translation>Es werden wenige Bytes kopiert, jede Partition bleibt in so vielen Racks wie jetzt, und der vollste Broker wird nie voller. Ein Broker mit kleinem oder vollem Datenträger erhält weniger. Partitionen, die verschoben werden oder nicht synchron sind, bleiben, wo sie sind.</translation></message>
   <message><source>It includes moves that other tools started.</source>
     <translation>Umfasst auch Verschiebungen, die andere Werkzeuge gestartet haben.</translation></message>
   <message><source>It is unknown which throttles are Samsa's: %1.</source>
@@ -11616,6 +11644,8 @@
     <translation>Andere Verschiebungen laufen und behalten ihre Drosselung: %1.</translation></message>
   <message><source>Other moves are running: %1. Their throttle on broker %2 changes from %3 to %4.</source>
     <translation>Andere Verschiebungen laufen: %1. Ihre Drosselung auf Broker %2 ändert sich von %3 auf %4.</translation></message>
+  <message><source>Other replicas will lead %1.</source>
+    <translation>Andere Replikate werden Leader von %1.</translation></message>
   <message><source>Partition</source>
     <translation>Partition</translation></message>
   <message><source>Partition changes</source>
@@ -11728,8 +11758,8 @@
     <translation>Seit ihrem Beginn; bei einer hängenden Transaktion seit ihrer letzten Nachricht</translation></message>
   <message><source>Size</source>
     <translation>Größe</translation></message>
-  <message><source>Some brokers stay more than %1 % from the mean. The remaining replicas are too large, would end up in fewer racks, or are not allowed to move.</source>
-    <translation>Einige Broker weichen weiterhin um mehr als %1 % vom Mittelwert ab. Die übrigen Replikate sind zu groß, würden ein Rack verlieren oder dürfen nicht verschoben werden.</translation></message>
+  <message><source>Some brokers stay more than %1 % from the mean. The remaining replicas are too large, find no room on a disk, would end up in fewer racks, or may not move.</source>
+    <translation>Einige Broker bleiben mehr als %1 % vom Mittelwert entfernt. Die übrigen Replikate sind zu groß, finden auf keinem Datenträger Platz, lägen dann in weniger Racks oder dürfen nicht verschoben werden.</translation></message>
   <message><source>Some groups could not commit offsets or rebalance.</source>
     <translation>Einige Gruppen könnten weder Offsets committen noch ein Rebalancing durchführen.</translation></message>
   <message><source>Some producers could not begin or end a transaction.</source>
@@ -11804,6 +11834,8 @@
     <translation>Die Namen der Limits. Standard sind alle.</translation></message>
   <message><source>The new leaders are out of sync. Messages they lack will be permanently lost, even acknowledged ones. If you can, start the brokers that are down instead.</source>
     <translation>Die neuen Leader sind nicht synchron. Nachrichten, die ihnen fehlen, gehen endgültig verloren, auch bestätigte. Starten Sie wenn möglich stattdessen die ausgefallenen Broker.</translation></message>
+  <message><source>The new leaders become the preferred replicas, so they lead again after a restart.</source>
+    <translation>Die neuen Leader werden zu bevorzugten Leadern und bleiben es daher auch nach einem Neustart.</translation></message>
   <message><source>The new number of replicas of each partition.</source>
     <translation>Die neue Zahl der Replikate jeder Partition.</translation></message>
   <message><source>The new rate for the running moves, per broker, such as 10MB/s.</source>
@@ -11902,6 +11934,10 @@
     <translation>Rückgängigmachen verschiebt die Replikate zurück auf ihre Broker und in ihre Verzeichnisse.</translation></message>
   <message><source>Undo moves the replicas back, or cancels a copy that is under way.</source>
     <translation>Rückgängigmachen verschiebt die Replikate zurück oder bricht eine laufende Kopie ab.</translation></message>
+  <message><source>Undo restores the earlier leaders.</source>
+    <translation>Rückgängig stellt die früheren Leader wieder her.</translation></message>
+  <message><source>Undo restores the earlier preferred replicas, and they will lead.</source>
+    <translation>Rückgängig stellt die früheren bevorzugten Replikate wieder her und macht sie zu Leadern.</translation></message>
   <message><source>Undo restores the previous throttle while the partitions are moving.</source>
     <translation>Rückgängigmachen stellt die vorherige Drosselung wieder her, solange die Partitionen verschoben werden.</translation></message>
   <message><source>Undo restores the previous values.</source>
@@ -11912,14 +11948,14 @@
     <translation>Ungleichmäßig</translation></message>
   <message><source>Unknown</source>
     <translation>Unbekannt</translation></message>
+  <message><source>Unless min.insync.replicas is lowered until the new replicas have caught up, producers with acks=all have to wait: %1.</source>
+    <translation>Wird min.insync.replicas nicht gesenkt, bis die neuen Replikate aufgeholt haben, müssen Producer mit acks=all warten: %1.</translation></message>
   <message><source>Unregister %1</source>
     <translation>%1 austragen</translation></message>
   <message><source>Unregister broker</source>
     <translation>Broker austragen</translation></message>
   <message><source>Unregistered %1</source>
     <translation>%1 ausgetragen</translation></message>
-  <message><source>Until the new replicas have caught up, too few are in sync for min.insync.replicas, so producers with acks=all have to wait: %1.</source>
-    <translation>Bis die neuen Replikate aufgeholt haben, sind für min.insync.replicas zu wenige synchron, daher müssen Producer mit acks=all warten: %1.</translation></message>
   <message><source>Use it for a broker that is new or was drained.</source>
     <translation>Für einen Broker, der neu ist oder geleert wurde.</translation></message>
   <message><source>Users and client IDs take producer_byte_rate, consumer_byte_rate, request_percentage and controller_mutation_rate. IP addresses take connection_creation_rate.</source>
@@ -11952,6 +11988,8 @@
     <translation>Sie können sie auch selbst entfernen (samsa partition throttle --remove).</translation></message>
   <message><source>a move is just being started; wait for it to end</source>
     <translation>eine Verschiebung wird gerade gestartet; warten Sie auf ihr Ende</translation></message>
+  <message><source>a replica of %1 is out of sync</source>
+    <translation>ein Replikat von %1 ist nicht synchron</translation></message>
   <message><source>a transaction coordinator is offline</source>
     <translation>ein Transaktionskoordinator ist offline</translation></message>
   <message><source>aborted</source>
@@ -12210,6 +12248,8 @@
     <translation>die Racks der Controller %1 sind nicht bekannt; ergänzen Sie die IDs derer, die stoppen würden</translation></message>
   <message><source>the replicas are already there</source>
     <translation>die Replikate sind bereits dort</translation></message>
+  <message><source>the replicas of %1 have moved</source>
+    <translation>die Replikate von %1 wurden verschoben</translation></message>
   <message><source>the replication factor must be between 1 and %1, the number of brokers that are up</source>
     <translation>der Replikationsfaktor muss zwischen 1 und %1 liegen, der Zahl der laufenden Broker</translation></message>
   <message><source>the settings could not be read</source>
@@ -13450,10 +13490,14 @@
     <translation>keine Partition ist bekannt</translation></message>
   <message><source>older messages have been deleted</source>
     <translation>ältere Nachrichten wurden gelöscht</translation></message>
+  <message><source>only their timestamps tell when the messages arrived</source>
+    <translation>nur die Zeitstempel sagen, wann die Nachrichten angekommen sind</translation></message>
   <message><source>partition %1 has no reachable leader</source>
     <translation>Partition %1 hat keinen erreichbaren Leader</translation></message>
   <message><source>reading that far back would exceed the limit for one view</source>
     <translation>so weit zurückzulesen würde das Limit für eine Ansicht überschreiten</translation></message>
+  <message><source>some messages arrived at other times than their timestamps say</source>
+    <translation>einige Nachrichten kamen zu anderen Zeiten an, als ihre Zeitstempel angeben</translation></message>
   <message><source>some messages arrived later than their timestamps say</source>
     <translation>einige Nachrichten kamen später an, als ihre Zeitstempel angeben</translation></message>
   <message><source>some messages have future timestamps</source>
@@ -13580,6 +13624,8 @@
 </context>
 <context>
   <name>Problem</name>
+  <message><source>%1 Samsa has seen no further loss since %2.</source>
+    <translation>%1 Seit %2 hat Samsa keinen weiteren Verlust gesehen.</translation></message>
   <message numerus="yes"><source>%1 backup(s)</source>
     <translation><numerusform>%1 Sicherung</numerusform><numerusform>%1 Sicherungen</numerusform></translation></message>
   <message><source>%1 behind</source>
@@ -13702,6 +13748,8 @@
     <translation>Fehlgeschlagene Connector-Tasks</translation></message>
   <message><source>Falling behind</source>
     <translation>Fällt zurück</translation></message>
+  <message><source>Group %1 committed nothing for a while, although messages waited.</source>
+    <translation>Die Gruppe %1 hat eine Zeit lang nichts committet, obwohl Nachrichten warteten.</translation></message>
   <message><source>Group %1 fell behind.</source>
     <translation>Gruppe %1 fiel zurück.</translation></message>
   <message><source>Group %1 has fallen behind.</source>
@@ -13712,6 +13760,8 @@
     <translation>Gruppe %1 ist %2 im Rückstand.</translation></message>
   <message numerus="yes"><source>Group %1 is %2 message(s) behind.</source>
     <translation><numerusform>Gruppe %1 ist %2 Nachricht im Rückstand.</numerusform><numerusform>Gruppe %1 ist %2 Nachrichten im Rückstand.</numerusform></translation></message>
+  <message><source>Group %1 is stalled, or commits only rarely.</source>
+    <translation>Die Gruppe %1 stockt oder committet nur selten.</translation></message>
   <message><source>Group %1 is stalled.</source>
     <translation>Gruppe %1 stockt.</translation></message>
   <message><source>Group %1 keeps rebalancing.</source>
@@ -13740,6 +13790,8 @@
     <translation>Nachrichtenverlust eines Brokers</translation></message>
   <message><source>No backup to %1 has been completed.</source>
     <translation>Es wurde noch keine Sicherung nach %1 abgeschlossen.</translation></message>
+  <message><source>No commits</source>
+    <translation>Keine Commits</translation></message>
   <message><source>No quorum</source>
     <translation>Kein Quorum</translation></message>
   <message><source>No response</source>
@@ -13915,8 +13967,12 @@
     <translation>Gruppe nicht mehr ständig im Rebalancing</translation></message>
   <message><source>group keeps rebalancing</source>
     <translation>Gruppe immer wieder im Rebalancing</translation></message>
+  <message><source>group may be stalled</source>
+    <translation>Gruppe stockt womöglich</translation></message>
   <message><source>group no longer behind</source>
     <translation>Gruppe nicht mehr im Rückstand</translation></message>
+  <message><source>group no longer looks stalled</source>
+    <translation>Gruppe scheint nicht mehr zu stocken</translation></message>
   <message><source>group no longer stalled</source>
     <translation>Gruppe stockt nicht mehr</translation></message>
   <message><source>group no longer stopped</source>
@@ -16769,6 +16825,8 @@
     <translation>%1 auf %2</translation></message>
   <message><source>%1 topics are hardly ever compacted, because of %2.</source>
     <translation>Bei %1 Topics läuft die Compaction wegen %2 fast nie.</translation></message>
+  <message><source>%1 uses tiered storage</source>
+    <translation>%1 nutzt Tiered Storage</translation></message>
   <message numerus="yes"><source>%1, and %n more broad permission(s)</source>
     <translation><numerusform>%1 und %n weiteres weitreichendes Recht</numerusform><numerusform>%1 und %n weitere weitreichende Rechte</numerusform></translation></message>
   <message><source>%1, because %2</source>
@@ -16795,6 +16853,8 @@
     <translation><numerusform>%n Topic hat ACLs, existiert aber nicht.</numerusform><numerusform>%n Topics haben ACLs, existieren aber nicht.</numerusform></translation></message>
   <message><source>A hanging transaction stops compaction in %1.</source>
     <translation>Eine hängende Transaktion hält die Compaction in %1 auf.</translation></message>
+  <message><source>A leader serves the producers and consumers of its partition. Other replicas are in sync and could lead.</source>
+    <translation>Ein Leader bedient die Producer und Consumer seiner Partition. Andere Replikate sind synchron und könnten Leader sein.</translation></message>
   <message><source>A new topic with such a name would be open to these principals.</source>
     <translation>Ein neues Topic mit einem solchen Namen stünde diesen Principals offen.</translation></message>
   <message><source>A partition is offline while its broker is stopped, and lost with that broker's disk.</source>
@@ -16833,8 +16893,6 @@
     <translation>Befund %1 akzeptiert</translation></message>
   <message><source>Access</source>
     <translation>Zugriff</translation></message>
-  <message><source>Add a replica once three brokers are up.</source>
-    <translation>Fügen Sie ein Replikat hinzu, sobald drei Broker laufen.</translation></message>
   <message><source>Add replicas</source>
     <translation>Replikate hinzufügen</translation></message>
   <message><source>Add replicas once every partition has a leader and none is moving.</source>
@@ -16865,12 +16923,18 @@
     <translation>Broker %1 speichert %2, Broker %3 nur %4.</translation></message>
   <message><source>Broker %1 is down or behind.</source>
     <translation>Broker %1 ist ausgefallen oder im Rückstand.</translation></message>
+  <message><source>Broker %1 leads %2 of the %3 partitions of the larger topics.</source>
+    <translation>Broker %1 ist Leader von %2 der %3 Partitionen der größeren Topics.</translation></message>
+  <message><source>Broker %1 leads all partitions of %2.</source>
+    <translation>Broker %1 ist Leader aller Partitionen von %2.</translation></message>
   <message><source>Broker %1 never compacts, because its log cleaner is off.</source>
     <translation>Broker %1 führt nie eine Compaction aus, weil sein Log Cleaner ausgeschaltet ist.</translation></message>
   <message numerus="yes"><source>Broker %1's disk will be full in %2, and %Ln other disk(s) within a month.</source>
     <translation><numerusform>Der Datenträger von Broker %1 ist in %2 voll, %Ln weiterer innerhalb eines Monats.</numerusform><numerusform>Der Datenträger von Broker %1 ist in %2 voll, %Ln weitere innerhalb eines Monats.</numerusform></translation></message>
   <message><source>Broker %1's disk will be full in %2.</source>
     <translation>Der Datenträger von Broker %1 ist in %2 voll.</translation></message>
+  <message><source>Change leaders</source>
+    <translation>Leader ändern</translation></message>
   <message><source>Change settings</source>
     <translation>Einstellungen ändern</translation></message>
   <message><source>Command</source>
@@ -16923,8 +16987,12 @@
     <translation>Datenträger</translation></message>
   <message><source>Enlarge the disk, add brokers, or shorten the retention of the growing topics.</source>
     <translation>Vergrößern Sie den Datenträger, fügen Sie Broker hinzu, oder verkürzen Sie die Retention der wachsenden Topics.</translation></message>
+  <message><source>Enlarge the disks, or choose a retention that deletes messages. The disks have no room for a limit above the present size.</source>
+    <translation>Vergrößern Sie die Datenträger oder wählen Sie eine Retention, die Nachrichten löscht. Für eine Grenze über der jetzigen Größe fehlt der Platz.</translation></message>
   <message><source>Every user has %1.</source>
     <translation>Jeder Benutzer hat %1.</translation></message>
+  <message><source>Every user may change ACLs and delete topics, because the cluster itself has no ACL.</source>
+    <translation>Jeder Benutzer darf ACLs ändern und Topics löschen, weil der Cluster selbst keine ACL hat.</translation></message>
   <message><source>Every user may read, write and delete %1.</source>
     <translation>Jeder Benutzer darf %1 lesen, beschreiben und löschen.</translation></message>
   <message><source>Evidence</source>
@@ -16955,6 +17023,8 @@
     <translation>ID</translation></message>
   <message><source>If the in-sync replicas fail, one that lags becomes the leader, and what it lacks is lost.</source>
     <translation>Fallen die synchronen Replikate aus, wird ein zurückliegendes zum Leader, und was ihm fehlt, geht verloren.</translation></message>
+  <message numerus="yes"><source>In %Ln topic(s), one broker leads all partitions.</source>
+    <translation><numerusform>In %Ln Topic ist ein Broker Leader aller Partitionen.</numerusform><numerusform>In %Ln Topics ist ein Broker Leader aller Partitionen.</numerusform></translation></message>
   <message numerus="yes"><source>In %Ln topic(s), one partition holds far more than the others.</source>
     <translation><numerusform>In %Ln Topic enthält eine Partition weit mehr als die anderen.</numerusform><numerusform>In %Ln Topics enthält eine Partition weit mehr als die anderen.</numerusform></translation></message>
   <message><source>It gains %1 a day, and has %2 left.</source>
@@ -16971,30 +17041,38 @@
     <translation>Kafka meldet keine Consumer ohne Gruppe</translation></message>
   <message><source>Kafka stores such an ACL without complaint, and never applies it.</source>
     <translation>Kafka speichert eine solche ACL anstandslos, wendet sie aber nie an.</translation></message>
-  <message><source>Keep %1 at its present size, so that new messages push out the oldest.</source>
-    <translation>Halten Sie %1 auf der jetzigen Größe, sodass neue Nachrichten die ältesten verdrängen.</translation></message>
-  <message numerus="yes"><source>Keep %Ln topic(s) at their present size, so that new messages push out the oldest.</source>
-    <translation><numerusform>Halten Sie %Ln Topic auf der jetzigen Größe, sodass neue Nachrichten die ältesten verdrängen.</numerusform><numerusform>Halten Sie %Ln Topics auf der jetzigen Größe, sodass neue Nachrichten die ältesten verdrängen.</numerusform></translation></message>
   <message><source>Keep the messages longer, and let the group continue at the oldest one.</source>
     <translation>Bewahren Sie die Nachrichten länger auf, und lassen Sie die Gruppe bei der ältesten fortfahren.</translation></message>
   <message><source>Keep the messages longer, so that the group can catch up.</source>
     <translation>Bewahren Sie die Nachrichten länger auf, damit die Gruppe aufholen kann.</translation></message>
   <message><source>Kind</source>
     <translation>Art</translation></message>
+  <message><source>Largest partition</source>
+    <translation>Größte Partition</translation></message>
   <message><source>Last active</source>
     <translation>Zuletzt aktiv</translation></message>
   <message><source>Last write</source>
     <translation>Zuletzt geschrieben</translation></message>
+  <message><source>Leads</source>
+    <translation>Leader von</translation></message>
+  <message numerus="yes"><source>Let other replicas lead %Ln partition(s). No data is copied.</source>
+    <translation><numerusform>Machen Sie in %Ln Partition ein anderes Replikat zum Leader. Es werden keine Daten kopiert.</numerusform><numerusform>Machen Sie in %Ln Partitionen andere Replikate zu Leadern. Es werden keine Daten kopiert.</numerusform></translation></message>
   <message><source>Let the brokers compress new messages with zstd, which every consumer must support.</source>
     <translation>Lassen Sie die Broker neue Nachrichten mit zstd komprimieren. Jeder Consumer muss es unterstützen.</translation></message>
   <message><source>Let the group continue at the oldest message that is left.</source>
     <translation>Lassen Sie die Gruppe bei der ältesten verbliebenen Nachricht fortfahren.</translation></message>
-  <message><source>Limit each partition to at least twice its present size. Nothing is deleted now.</source>
-    <translation>Begrenzen Sie jede Partition auf mindestens das Doppelte ihrer jetzigen Größe. Jetzt wird nichts gelöscht.</translation></message>
+  <message><source>Limit</source>
+    <translation>Grenze</translation></message>
   <message><source>Limit the size</source>
     <translation>Größe begrenzen</translation></message>
-  <message><source>Lists the trouble that has not happened yet, worst first, and changes nothing. It exits with 3 if a severe finding is not accepted, or if a broker's outage kept it from checking.</source>
-    <translation>Listet die Probleme auf, die noch nicht eingetreten sind, die schwersten zuerst, und ändert nichts. Der Befehl endet mit 3, wenn ein schwerer Befund nicht akzeptiert ist oder der Ausfall eines Brokers die Prüfung verhindert hat.</translation></message>
+  <message><source>Limit the size of %1, so that new messages push out the oldest.</source>
+    <translation>Begrenzen Sie die Größe von %1, damit neue Nachrichten die ältesten verdrängen.</translation></message>
+  <message numerus="yes"><source>Limit the size of %Ln topic(s), so that new messages push out the oldest.</source>
+    <translation><numerusform>Begrenzen Sie die Größe von %Ln Topic, damit neue Nachrichten die ältesten verdrängen.</numerusform><numerusform>Begrenzen Sie die Größe von %Ln Topics, damit neue Nachrichten die ältesten verdrängen.</numerusform></translation></message>
+  <message><source>Limit the size of each partition. Nothing is deleted now.</source>
+    <translation>Begrenzen Sie die Größe jeder Partition. Jetzt wird nichts gelöscht.</translation></message>
+  <message><source>Lists the trouble that has not happened yet, worst first, and changes nothing. It exits with 3 if a severe finding is not accepted, or if the login's rights or an outage hid something.</source>
+    <translation>Listet die Probleme auf, die noch nicht eingetreten sind, die schwersten zuerst, und ändert nichts. Der Exit-Code ist 3, wenn ein schwerer Befund nicht akzeptiert ist oder wenn die Rechte der Anmeldung oder ein Ausfall etwas verborgen haben.</translation></message>
   <message><source>Loses quorum</source>
     <translation>Verliert Quorum</translation></message>
   <message><source>Lost</source>
@@ -17041,6 +17119,8 @@
     <translation>Offline</translation></message>
   <message><source>On all replicas</source>
     <translation>Auf allen Replikaten</translation></message>
+  <message><source>Once a partition reaches its limit, retention deletes messages that are kept now.</source>
+    <translation>Sobald eine Partition ihr Limit erreicht, löscht die Retention Nachrichten, die jetzt aufbewahrt werden.</translation></message>
   <message><source>One leaked login would expose every topic, including future ones.</source>
     <translation>Eine einzige kompromittierte Anmeldung würde jedes Topic offenlegen, auch künftige.</translation></message>
   <message><source>One mistake or leaked login could harm data that belongs to others.</source>
@@ -17061,8 +17141,8 @@
     <translation>Pro Tag</translation></message>
   <message><source>Rack</source>
     <translation>Rack</translation></message>
-  <message><source>Raise the replicas of %1 to %2, and let writes go on without one of them.</source>
-    <translation>Erhöhen Sie die Zahl der Replikate von %1 auf %2, und erlauben Sie das Schreiben auch dann, wenn eines fehlt.</translation></message>
+  <message><source>Raise the replicas of %1 to %2, and lower min.insync.replicas so that writes go on.</source>
+    <translation>Erhöhen Sie die Replikate von %1 auf %2 und senken Sie min.insync.replicas, damit weiter geschrieben werden kann.</translation></message>
   <message><source>Raise the replicas of %1 to %2.</source>
     <translation>Erhöhen Sie die Zahl der Replikate von %1 auf %2.</translation></message>
   <message><source>Reason</source>
@@ -17097,8 +17177,6 @@
     <translation>Setzen Sie %1 bei allen Brokern auf %2.</translation></message>
   <message><source>Set %1 to Kafka's default, %2.</source>
     <translation>Setzen Sie %1 auf Kafkas Standardwert %2.</translation></message>
-  <message><source>Set a limit</source>
-    <translation>Grenze setzen</translation></message>
   <message><source>Set authorizer.class.name on the brokers, and give each client its ACLs.</source>
     <translation>Setzen Sie authorizer.class.name auf den Brokern, und geben Sie jedem Client seine ACLs.</translation></message>
   <message><source>Set log.cleaner.enable=true and log.cleaner.threads to at least 1 in the brokers' configuration, and restart them.</source>
@@ -17131,6 +17209,10 @@
     <translation>Starten Sie weitere Broker, und fügen Sie dann Replikate hinzu.</translation></message>
   <message><source>Start the brokers that are down, and let them catch up.</source>
     <translation>Starten Sie die ausgefallenen Broker, und lassen Sie sie aufholen.</translation></message>
+  <message><source>Start the brokers that are down, and then add replicas.</source>
+    <translation>Starten Sie die ausgefallenen Broker und fügen Sie dann Replikate hinzu.</translation></message>
+  <message><source>Start the group within %1, or Kafka deletes its offsets.</source>
+    <translation>Ihnen bleiben %1, um die Gruppe zu starten, sonst löscht Kafka ihre Offsets.</translation></message>
   <message><source>Stop nothing until they have caught up.</source>
     <translation>Stoppen Sie nichts, bis sie aufgeholt haben.</translation></message>
   <message><source>Stopping %1 now would lose messages of %2.</source>
@@ -17239,6 +17321,8 @@
     <translation>Broker %1</translation></message>
   <message><source>broker %1 did not report its disks</source>
     <translation>Broker %1 hat seine Datenträger nicht gemeldet</translation></message>
+  <message><source>broker %1 did not report the size of a disk</source>
+    <translation>Broker %1 hat die Größe eines Datenträgers nicht gemeldet</translation></message>
   <message><source>broker %1 is down</source>
     <translation>Broker %1 ist ausgefallen</translation></message>
   <message><source>broker %1 or %2</source>
@@ -17293,6 +17377,8 @@
     <translation>Größe unbekannt</translation></message>
   <message><source>skewed brokers</source>
     <translation>ungleich belegte Broker</translation></message>
+  <message><source>skewed leaders</source>
+    <translation>ungleich verteilte Leader</translation></message>
   <message><source>skewed partitions</source>
     <translation>ungleich belegte Partitionen</translation></message>
   <message><source>some disks and racks</source>
@@ -17303,8 +17389,6 @@
     <translation>die Nachrichten einiger Partitionen</translation></message>
   <message><source>some topics</source>
     <translation>einige Topics</translation></message>
-  <message><source>some topics' settings</source>
-    <translation>die Einstellungen einiger Topics</translation></message>
   <message><source>the ACLs</source>
     <translation>die ACLs</translation></message>
   <message><source>the brokers %1 are down</source>
@@ -17321,8 +17405,6 @@
     <translation>die Datenträger der Broker</translation></message>
   <message><source>the brokers' settings</source>
     <translation>die Einstellungen der Broker</translation></message>
-  <message><source>the cluster did not report them</source>
-    <translation>der Cluster hat sie nicht gemeldet</translation></message>
   <message><source>the cluster does not report %1</source>
     <translation>der Cluster meldet %1 nicht</translation></message>
   <message><source>the cluster was not asked</source>
@@ -17361,6 +17443,8 @@
     <translation>die Benutzer</translation></message>
   <message><source>their offsets could not be read</source>
     <translation>ihre Offsets konnten nicht gelesen werden</translation></message>
+  <message><source>their settings</source>
+    <translation>ihre Einstellungen</translation></message>
   <message><source>this login may not read %1</source>
     <translation>diese Anmeldung darf %1 nicht lesen</translation></message>
   <message><source>this was not checked, because %1</source>
@@ -17379,6 +17463,8 @@
     <translation>Wahlen nicht synchroner Leader</translation></message>
   <message><source>what compression would save</source>
     <translation>mögliche Ersparnis durch Komprimierung</translation></message>
+  <message><source>when groups were last active</source>
+    <translation>wann Gruppen zuletzt aktiv waren</translation></message>
   <message><source>which findings are accepted</source>
     <translation>welche Befunde akzeptiert sind</translation></message>
   <message><source>within %1</source>
@@ -19377,6 +19463,8 @@
     <translation>Das Schema wird Version %2 von %1.</translation></message>
   <message><source>The secret differs.</source>
     <translation>Das Secret weicht ab.</translation></message>
+  <message><source>The settings from %1 remove messages that %2 keeps now.</source>
+    <translation>Die Einstellungen aus %1 entfernen Nachrichten, die %2 jetzt behält.</translation></message>
   <message><source>The settings of these brokers could not be read: %1 (%2).</source>
     <translation>Die Einstellungen dieser Broker konnten nicht gelesen werden: %1 (%2).</translation></message>
   <message><source>The state consists of broker settings, topics, ACLs, quotas, schemas and connectors, without secrets. If something could not be read, the export says so and the exit code is 3.</source>
@@ -19499,6 +19587,8 @@
     <translation>die Kompatibilität ist noch NONE, weil sie nicht wiederhergestellt werden konnte: %1</translation></message>
   <message><source>min.insync.replicas is lowered to the number of replicas for %1.</source>
     <translation>min.insync.replicas wird für %1 auf die Anzahl der Replikate gesenkt.</translation></message>
+  <message><source>min.insync.replicas=1 is left out, because %1 has more replicas here.</source>
+    <translation>min.insync.replicas=1 wird ausgelassen, weil %1 hier mehr Replikate hat.</translation></message>
   <message><source>no broker is up</source>
     <translation>kein Broker läuft</translation></message>
   <message><source>not managed</source>
@@ -20095,8 +20185,6 @@
     <translation>Offsets</translation></message>
   <message><source>Old readers</source>
     <translation>Alte Leser</translation></message>
-  <message><source>Once a partition reaches its limit, retention deletes messages that are kept now.</source>
-    <translation>Sobald eine Partition ihr Limit erreicht, löscht die Retention Nachrichten, die jetzt aufbewahrt werden.</translation></message>
   <message><source>Open group</source>
     <translation>Gruppe öffnen</translation></message>
   <message><source>Open topic</source>
@@ -20671,8 +20759,6 @@
     <translation>Einstellungen von Brokern auf den Standard zurücksetzen</translation></message>
   <message><source>Reset settings of topics to their defaults</source>
     <translation>Einstellungen von Topics auf den Standard zurücksetzen</translation></message>
-  <message><source>Retention and compaction are counted separately, so a message may be in both figures.</source>
-    <translation>Retention und Compaction werden getrennt gezählt, daher kann eine Nachricht in beiden Zahlen stecken.</translation></message>
   <message><source>Retention has no effect, because cleanup.policy does not include delete.</source>
     <translation>Die Retention hat keine Wirkung, weil cleanup.policy nicht delete enthält.</translation></message>
   <message><source>Samsa could not find out whether they are still writing to it.</source>
@@ -21326,8 +21412,6 @@
 </context>
 <context>
   <name>Watch</name>
-  <message><source>%1 It has lost none since %2.</source>
-    <translation>%1 Seit %2 hat sie keine mehr verloren.</translation></message>
   <message><source>%1 It looks fine now, and Samsa is checking that it stays that way.</source>
     <translation>%1 Jetzt sieht es gut aus, und Samsa prüft, ob das so bleibt.</translation></message>
   <message><source>%1 It usually gets about %2.</source>
@@ -21342,6 +21426,8 @@
     <translation>%1 kann mit %2 nicht Schritt halten.</translation></message>
   <message><source>%1 cannot keep up with a surge in %2.</source>
     <translation>%1 kann mit einem Anstieg in %2 nicht Schritt halten.</translation></message>
+  <message><source>%1 groups are stalled or commit only rarely, and %2 is furthest behind.</source>
+    <translation>%1 Gruppen stocken oder committen nur selten, und %2 liegt am weitesten zurück.</translation></message>
   <message><source>%1 has no consumer that reads %2.</source>
     <translation>%1 hat keinen Consumer, der %2 liest.</translation></message>
   <message><source>%1 is blocked by an open transaction in %2.</source>
@@ -21352,6 +21438,8 @@
     <translation>%1 fällt in %2 wegen einer heißen Partition zurück.</translation></message>
   <message><source>%1 is falling behind in %2, where a member is slower than the others.</source>
     <translation>%1 fällt in %2 zurück, wo ein Mitglied langsamer ist als die anderen.</translation></message>
+  <message><source>%1 is stuck in %2, or commits only rarely.</source>
+    <translation>%1 hängt in %2 fest oder committet nur selten.</translation></message>
   <message><source>%1 is stuck in %2.</source>
     <translation>%1 hängt in %2 fest.</translation></message>
   <message><source>%1 is stuck in a rebalance.</source>
@@ -23981,6 +24069,8 @@
     <translation>Als</translation></message>
   <message><source>Check access</source>
     <translation>Zugriff prüfen</translation></message>
+  <message><source>Check the host: %1.</source>
+    <translation>Prüfen Sie den Host: %1.</translation></message>
   <message><source>Enter a name, or a pattern such as orders.*, to see who is allowed to use it. Add a principal to see which ACL decides.</source>
     <translation>Geben Sie einen Namen oder ein Muster wie orders.* ein, um zu sehen, wer darauf zugreifen darf. Ergänzen Sie einen Principal, um zu sehen, welche ACL entscheidet.</translation></message>
   <message><source>Host</source>
@@ -33410,8 +33500,8 @@
   <name>ui::topics::HeadlineCard</name>
   <message><source>Kept for</source>
     <translation>Retention</translation></message>
-  <message><source>Last message</source>
-    <translation>Letzte Nachricht</translation></message>
+  <message><source>Newest timestamp</source>
+    <translation>Neuester Zeitstempel</translation></message>
   <message><source>Summary</source>
     <translation>Zusammenfassung</translation></message>
   <message><source>as of %1</source>

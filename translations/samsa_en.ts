@@ -755,10 +755,14 @@
     <translation><numerusform>Delete %n ACL.</numerusform><numerusform>Delete %n ACLs.</numerusform></translation></message>
   <message numerus="yes"><source>Hanging transactions stop compaction in %Ln topic(s).</source>
     <translation><numerusform>Hanging transactions stop compaction in %Ln topic.</numerusform><numerusform>Hanging transactions stop compaction in %Ln topics.</numerusform></translation></message>
+  <message numerus="yes"><source>In %Ln topic(s), one broker leads all partitions.</source>
+    <translation><numerusform>In %Ln topic, one broker leads all partitions.</numerusform><numerusform>In %Ln topics, one broker leads all partitions.</numerusform></translation></message>
   <message numerus="yes"><source>In %Ln topic(s), one partition holds far more than the others.</source>
     <translation><numerusform>In %Ln topic, one partition holds far more than the others.</numerusform><numerusform>In %Ln topics, one partition holds far more than the others.</numerusform></translation></message>
-  <message numerus="yes"><source>Keep %Ln topic(s) at their present size, so that new messages push out the oldest.</source>
-    <translation><numerusform>Keep %Ln topic at its present size, so that new messages push out the oldest.</numerusform><numerusform>Keep %Ln topics at their present size, so that new messages push out the oldest.</numerusform></translation></message>
+  <message numerus="yes"><source>Let other replicas lead %Ln partition(s). No data is copied.</source>
+    <translation><numerusform>Let other replicas lead %Ln partition. No data is copied.</numerusform><numerusform>Let other replicas lead %Ln partitions. No data is copied.</numerusform></translation></message>
+  <message numerus="yes"><source>Limit the size of %Ln topic(s), so that new messages push out the oldest.</source>
+    <translation><numerusform>Limit the size of %Ln topic, so that new messages push out the oldest.</numerusform><numerusform>Limit the size of %Ln topics, so that new messages push out the oldest.</numerusform></translation></message>
   <message numerus="yes"><source>Move %Ln partition(s) (%1) to brokers that hold less.</source>
     <translation><numerusform>Move %Ln partition (%1) to brokers that hold less.</numerusform><numerusform>Move %Ln partitions (%1) to brokers that hold less.</numerusform></translation></message>
   <message numerus="yes"><source>Replace the broad ACLs with %n narrower one(s), for what groups read and what was written in the last day.</source>

@@ -471,6 +471,8 @@
     <translation>未指定 --operation 或 --preset 时，将移除该主体在此资源上所有操作的 ACL。</translation></message>
   <message><source>Write messages</source>
     <translation>写入消息</translation></message>
+  <message><source>You are connected as %1 and would lose permission to change ACLs from %2, unless that is a super user.</source>
+    <translation>您以 %1 的身份连接，除非它是超级用户，否则将失去从 %2 修改 ACL 的权限。</translation></message>
   <message><source>You are connected as %1 and would lose permission to change ACLs, unless that is a super user.</source>
     <translation>您当前以 %1 连接；除非该用户是超级用户，否则将失去更改 ACL 的权限。</translation></message>
   <message><source>You are connected as %1. Edit this connection afterwards: its next login needs the new password.</source>
@@ -841,6 +843,14 @@
     <translation>当时没有成员读取 %1。</translation></message>
   <message><source>No member reads %1.</source>
     <translation>没有成员读取 %1。</translation></message>
+  <message><source>No message is dated after %1.</source>
+    <translation>没有时间戳晚于 %1 的消息。</translation></message>
+  <message><source>No message is dated between %1 and %2.</source>
+    <translation>没有时间戳在 %1 到 %2 之间的消息。</translation></message>
+  <message><source>No message is dated in this period.</source>
+    <translation>没有时间戳在此时间段内的消息。</translation></message>
+  <message><source>No message is dated then</source>
+    <translation>没有时间戳在该时段的消息</translation></message>
   <message><source>No messages</source>
     <translation>没有消息</translation></message>
   <message><source>No messages in the known part of this period.</source>
@@ -1051,8 +1061,6 @@
     <translation>部分成员离开</translation></message>
   <message><source>some members were replaced</source>
     <translation>部分成员被替换</translation></message>
-  <message><source>some messages arrived at other times than their timestamps say</source>
-    <translation>部分消息的到达时间与其时间戳不符</translation></message>
   <message><source>still open</source>
     <translation>仍在持续</translation></message>
   <message><source>the commits before that time were not found</source>
@@ -1067,6 +1075,8 @@
     <translation>该组越过的消息可能未读即过期</translation></message>
   <message><source>the group's commits of that time have not been read</source>
     <translation>尚未读取该组当时的提交</translation></message>
+  <message><source>the lag is that of the nearest polls</source>
+    <translation>积压取自最近的几次轮询</translation></message>
   <message><source>the messages' timestamps do not tell when they arrived</source>
     <translation>消息的时间戳无法表明其到达时间</translation></message>
   <message><source>the oldest unread message is older than the period</source>
@@ -1079,6 +1089,8 @@
     <translation>今天 %1</translation></message>
   <message><source>unknown</source>
     <translation>未知</translation></message>
+  <message><source>unread messages may have been deleted by then</source>
+    <translation>未读消息届时可能已被删除</translation></message>
   <message><source>written</source>
     <translation>写入</translation></message>
 </context>
@@ -1258,6 +1270,10 @@
     <translation>URL 保存在密钥环中。</translation></message>
   <message><source>The URL is saved in the vault. Alerts are posted only while the vault is unlocked.</source>
     <translation>URL 保存在保险库中。仅在保险库解锁时才会发送告警。</translation></message>
+  <message><source>The alert takes at least a minute, and longer for a slow topic or one that has paused before.</source>
+    <translation>告警至少需要一分钟；主题流量较小或曾经暂停过时会更久。</translation></message>
+  <message><source>The alert waits until the problem cannot be a restart or a wave, which takes a minute or more.</source>
+    <translation>告警会等到可以排除重启或流量波峰后才触发，这至少需要一分钟。</translation></message>
   <message><source>The cluster is not changed.</source>
     <translation>集群不会被更改。</translation></message>
   <message><source>The figure is back within the rule's limit.</source>
@@ -3226,8 +3242,6 @@
     <translation>当前可压实</translation></message>
   <message><source>Compacted in the end</source>
     <translation>最终压实</translation></message>
-  <message><source>Compaction and retention are counted separately, so a message may be in both figures.</source>
-    <translation>压实和保留分别统计，因此一条消息可能同时计入两者。</translation></message>
   <message><source>Compaction can start at any time.</source>
     <translation>压实随时可能开始。</translation></message>
   <message><source>Compaction has nothing to remove</source>
@@ -6001,6 +6015,8 @@
     <translation>%1 的读取速率为 %2，而生产者的写入速率为 %3。此前一直跟得上，因此这可能只是暂时的波峰。</translation></message>
   <message><source>%1: %2</source><comment>a partition and its verdict</comment>
     <translation>%1：%2</translation></message>
+  <message><source>A Samsa that has watched the group for longer has recorded this problem.</source>
+    <translation>观察该组更久的 Samsa 记录了此问题。</translation></message>
   <message><source>A change that another client made %1 may be the cause.</source>
     <translation>原因可能是其他客户端%1所做的变更。</translation></message>
   <message><source>A change that was made with Samsa %1 may be the cause.</source>
@@ -6073,6 +6089,8 @@
     <translation>请查看成员的日志，确认是否有崩溃，或耗时超过 max.poll.interval.ms 的处理。</translation></message>
   <message><source>Check the members' logs to see what they are waiting for.</source>
     <translation>请查看各成员的日志，了解它们在等待什么。</translation></message>
+  <message><source>Check the members' logs.</source>
+    <translation>请检查成员的日志。</translation></message>
   <message><source>Check what the members subscribe to. If they no longer need the topic, these offsets are just leftovers.</source>
     <translation>请检查成员订阅了什么。如果已不再需要该主题，这些偏移量只是遗留数据。</translation></message>
   <message><source>Check whether its process is running.</source>
@@ -6191,6 +6209,8 @@
     <translation>尚不清楚</translation></message>
   <message><source>Nothing has been committed in %1 for %2.</source>
     <translation>%1 中已有 %2 没有任何提交。</translation></message>
+  <message><source>Nothing has been committed there for %1, although messages wait.</source>
+    <translation>虽有消息在等待，但那里已有 %1 没有提交。</translation></message>
   <message><source>Nothing is committed in %1.</source>
     <translation>%1 中没有任何提交。</translation></message>
   <message><source>Offset %1 of %2 is committed, but the partition ends at %3: the topic was recreated, or has lost messages.</source>
@@ -6267,12 +6287,14 @@
     <translation>该组没有落后，但跳过了一些消息。</translation></message>
   <message><source>The group is stuck in %1, and a member has left.</source>
     <translation>该组卡在 %1，且有一个成员已离开。</translation></message>
+  <message><source>The group is stuck in %1, or commits only rarely.</source>
+    <translation>该组卡在 %1，或者很少提交。</translation></message>
   <message><source>The group is stuck in %1.</source>
     <translation>该组卡在 %1。</translation></message>
   <message><source>The group is stuck in a rebalance.</source>
     <translation>该组卡在再均衡中。</translation></message>
-  <message><source>The group is too slow, and is losing messages.</source>
-    <translation>该组速度太慢，正在丢失消息。</translation></message>
+  <message><source>The group is too slow, and has lost messages.</source>
+    <translation>该组太慢，已丢失消息。</translation></message>
   <message><source>The group keeps rebalancing.</source>
     <translation>该组在反复再均衡。</translation></message>
   <message><source>The group keeps rereading the same messages in %1.</source>
@@ -6411,6 +6433,8 @@
     <translation>可能被限流</translation></message>
   <message><source>more traffic</source>
     <translation>流量增加</translation></message>
+  <message><source>no commits</source>
+    <translation>无提交</translation></message>
   <message><source>no member</source>
     <translation>无成员</translation></message>
   <message><source>no offsets</source>
@@ -11328,6 +11352,8 @@
     <translation><numerusform>更改 %n 个配额</numerusform></translation></message>
   <message><source>Change all topics, also internal ones.</source>
     <translation>更改所有主题，包括内部主题。</translation></message>
+  <message><source>Change leaders</source>
+    <translation>更改 Leader</translation></message>
   <message><source>Change or remove the replication throttle</source>
     <translation>更改或移除复制限流</translation></message>
   <message><source>Change quota</source>
@@ -11338,6 +11364,8 @@
     <translation>更改主题的副本因子</translation></message>
   <message><source>Change throttle</source>
     <translation>更改限流</translation></message>
+  <message><source>Changed leaders</source>
+    <translation>已更改 Leader</translation></message>
   <message><source>Changed the quota of %1</source>
     <translation>已更改 %1 的配额</translation></message>
   <message><source>Changes the leader of %1. Clients switch over by themselves, and no data is copied.</source>
@@ -11446,8 +11474,8 @@
     <translation>已同步</translation></message>
   <message><source>Include the partitions of this topic.</source>
     <translation>包含此主题的分区。</translation></message>
-  <message><source>It copies few bytes, keeps each partition in as many racks as now, and never makes the fullest broker fuller. Partitions that are moving or out of sync stay where they are.</source>
-    <translation>它只复制少量字节，保持每个分区跨越的机架数不变，且绝不会让最满的 Broker 更满。正在迁移或未同步的分区保持原位。</translation></message>
+  <message><source>It copies few bytes, keeps each partition in as many racks as now, and never makes the fullest broker fuller. A broker with a small or full disk receives less. Partitions that are moving or out of sync stay where they are.</source>
+    <translation>复制的字节数很少，每个分区所在的机架数不变，最满的 Broker 不会变得更满。磁盘较小或已满的 Broker 分到的较少。正在迁移或未同步的分区保持不动。</translation></message>
   <message><source>It includes moves that other tools started.</source>
     <translation>包括其他工具发起的迁移。</translation></message>
   <message><source>It is unknown which throttles are Samsa's: %1.</source>
@@ -11616,6 +11644,8 @@
     <translation>其他迁移正在进行，并保留其限流：%1。</translation></message>
   <message><source>Other moves are running: %1. Their throttle on broker %2 changes from %3 to %4.</source>
     <translation>其他迁移正在进行：%1。它们在 Broker %2 上的限流将从 %3 变为 %4。</translation></message>
+  <message><source>Other replicas will lead %1.</source>
+    <translation>其他副本将成为 %1 的 Leader。</translation></message>
   <message><source>Partition</source>
     <translation>分区</translation></message>
   <message><source>Partition changes</source>
@@ -11728,8 +11758,8 @@
     <translation>自开始算起；悬挂事务则自其最后一条消息算起</translation></message>
   <message><source>Size</source>
     <translation>大小</translation></message>
-  <message><source>Some brokers stay more than %1 % from the mean. The remaining replicas are too large, would end up in fewer racks, or are not allowed to move.</source>
-    <translation>部分 Broker 与平均值的偏差仍超过 %1 %。其余副本或是太大，或是迁移后会少一个机架，或是不允许迁移。</translation></message>
+  <message><source>Some brokers stay more than %1 % from the mean. The remaining replicas are too large, find no room on a disk, would end up in fewer racks, or may not move.</source>
+    <translation>部分 Broker 与平均值仍相差 %1 % 以上。其余副本或者太大，或者磁盘上没有空间，或者会分布到更少的机架，或者不允许迁移。</translation></message>
   <message><source>Some groups could not commit offsets or rebalance.</source>
     <translation>部分组将无法提交偏移量或进行再均衡。</translation></message>
   <message><source>Some producers could not begin or end a transaction.</source>
@@ -11804,6 +11834,8 @@
     <translation>限额的名称。默认为全部。</translation></message>
   <message><source>The new leaders are out of sync. Messages they lack will be permanently lost, even acknowledged ones. If you can, start the brokers that are down instead.</source>
     <translation>新的 Leader 未同步。它们缺少的消息将永久丢失，即使是已确认的消息。如有可能，请改为启动宕机的 Broker。</translation></message>
+  <message><source>The new leaders become the preferred replicas, so they lead again after a restart.</source>
+    <translation>新的 Leader 将成为首选副本，因此重启后仍会担任 Leader。</translation></message>
   <message><source>The new number of replicas of each partition.</source>
     <translation>每个分区新的副本数。</translation></message>
   <message><source>The new rate for the running moves, per broker, such as 10MB/s.</source>
@@ -11902,6 +11934,10 @@
     <translation>撤销会将副本迁回原来的 Broker 和目录。</translation></message>
   <message><source>Undo moves the replicas back, or cancels a copy that is under way.</source>
     <translation>撤销会将副本迁回，或取消正在进行的复制。</translation></message>
+  <message><source>Undo restores the earlier leaders.</source>
+    <translation>撤销会恢复之前的 Leader。</translation></message>
+  <message><source>Undo restores the earlier preferred replicas, and they will lead.</source>
+    <translation>撤销会恢复之前的首选副本，并由它们担任 Leader。</translation></message>
   <message><source>Undo restores the previous throttle while the partitions are moving.</source>
     <translation>在分区迁移期间，撤销会恢复之前的限流。</translation></message>
   <message><source>Undo restores the previous values.</source>
@@ -11912,14 +11948,14 @@
     <translation>不均衡</translation></message>
   <message><source>Unknown</source>
     <translation>未知</translation></message>
+  <message><source>Unless min.insync.replicas is lowered until the new replicas have caught up, producers with acks=all have to wait: %1.</source>
+    <translation>除非在新副本追上之前调低 min.insync.replicas，否则使用 acks=all 的生产者必须等待：%1。</translation></message>
   <message><source>Unregister %1</source>
     <translation>注销 %1</translation></message>
   <message><source>Unregister broker</source>
     <translation>注销 Broker</translation></message>
   <message><source>Unregistered %1</source>
     <translation>已注销 %1</translation></message>
-  <message><source>Until the new replicas have caught up, too few are in sync for min.insync.replicas, so producers with acks=all have to wait: %1.</source>
-    <translation>在新副本追上之前，已同步副本数达不到 min.insync.replicas，因此 acks=all 的生产者必须等待：%1。</translation></message>
   <message><source>Use it for a broker that is new or was drained.</source>
     <translation>用于新加入或已迁空的 Broker。</translation></message>
   <message><source>Users and client IDs take producer_byte_rate, consumer_byte_rate, request_percentage and controller_mutation_rate. IP addresses take connection_creation_rate.</source>
@@ -11952,6 +11988,8 @@
     <translation>也可以自行移除（samsa partition throttle --remove）。</translation></message>
   <message><source>a move is just being started; wait for it to end</source>
     <translation>有迁移正在启动；请等待其结束</translation></message>
+  <message><source>a replica of %1 is out of sync</source>
+    <translation>%1 有一个副本未同步</translation></message>
   <message><source>a transaction coordinator is offline</source>
     <translation>有事务协调器离线</translation></message>
   <message><source>aborted</source>
@@ -12210,6 +12248,8 @@
     <translation>控制器 %1 的机架未知；请补充其中将会停止的控制器的 ID</translation></message>
   <message><source>the replicas are already there</source>
     <translation>副本已在该位置</translation></message>
+  <message><source>the replicas of %1 have moved</source>
+    <translation>%1 的副本已迁移</translation></message>
   <message><source>the replication factor must be between 1 and %1, the number of brokers that are up</source>
     <translation>副本因子必须介于 1 和 %1（在线 Broker 的数量）之间</translation></message>
   <message><source>the settings could not be read</source>
@@ -13450,10 +13490,14 @@
     <translation>没有已知的分区</translation></message>
   <message><source>older messages have been deleted</source>
     <translation>更早的消息已被删除</translation></message>
+  <message><source>only their timestamps tell when the messages arrived</source>
+    <translation>只有时间戳能说明消息的到达时间</translation></message>
   <message><source>partition %1 has no reachable leader</source>
     <translation>分区 %1 没有可访问的 Leader</translation></message>
   <message><source>reading that far back would exceed the limit for one view</source>
     <translation>读取那么早的数据会超出单个视图的限额</translation></message>
+  <message><source>some messages arrived at other times than their timestamps say</source>
+    <translation>部分消息的到达时间与其时间戳不符</translation></message>
   <message><source>some messages arrived later than their timestamps say</source>
     <translation>部分消息的到达时间晚于其时间戳</translation></message>
   <message><source>some messages have future timestamps</source>
@@ -13580,6 +13624,8 @@
 </context>
 <context>
   <name>Problem</name>
+  <message><source>%1 Samsa has seen no further loss since %2.</source>
+    <translation>%1 自 %2 起，Samsa 未再发现丢失。</translation></message>
   <message numerus="yes"><source>%1 backup(s)</source>
     <translation><numerusform>%1 个备份</numerusform></translation></message>
   <message><source>%1 behind</source>
@@ -13702,6 +13748,8 @@
     <translation>失败的连接器任务</translation></message>
   <message><source>Falling behind</source>
     <translation>越落越远</translation></message>
+  <message><source>Group %1 committed nothing for a while, although messages waited.</source>
+    <translation>虽有消息在等待，但组 %1 有一段时间没有提交。</translation></message>
   <message><source>Group %1 fell behind.</source>
     <translation>组 %1 曾落后。</translation></message>
   <message><source>Group %1 has fallen behind.</source>
@@ -13712,6 +13760,8 @@
     <translation>组 %1 落后 %2。</translation></message>
   <message numerus="yes"><source>Group %1 is %2 message(s) behind.</source>
     <translation><numerusform>组 %1 落后 %2 条消息。</numerusform></translation></message>
+  <message><source>Group %1 is stalled, or commits only rarely.</source>
+    <translation>组 %1 已停滞，或者很少提交。</translation></message>
   <message><source>Group %1 is stalled.</source>
     <translation>组 %1 已停滞。</translation></message>
   <message><source>Group %1 keeps rebalancing.</source>
@@ -13740,6 +13790,8 @@
     <translation>Broker 丢失消息</translation></message>
   <message><source>No backup to %1 has been completed.</source>
     <translation>%1 中还没有已完成的备份。</translation></message>
+  <message><source>No commits</source>
+    <translation>无提交</translation></message>
   <message><source>No quorum</source>
     <translation>无仲裁</translation></message>
   <message><source>No response</source>
@@ -13915,8 +13967,12 @@
     <translation>组不再反复再均衡</translation></message>
   <message><source>group keeps rebalancing</source>
     <translation>组反复再均衡</translation></message>
+  <message><source>group may be stalled</source>
+    <translation>组可能已停滞</translation></message>
   <message><source>group no longer behind</source>
     <translation>组不再落后</translation></message>
+  <message><source>group no longer looks stalled</source>
+    <translation>组看起来不再停滞</translation></message>
   <message><source>group no longer stalled</source>
     <translation>组不再停滞</translation></message>
   <message><source>group no longer stopped</source>
@@ -16769,6 +16825,8 @@
     <translation>对 %2 的 %1 权限</translation></message>
   <message><source>%1 topics are hardly ever compacted, because of %2.</source>
     <translation>由于 %2，%1 个主题几乎从不被压实。</translation></message>
+  <message><source>%1 uses tiered storage</source>
+    <translation>%1 使用分层存储</translation></message>
   <message numerus="yes"><source>%1, and %n more broad permission(s)</source>
     <translation><numerusform>%1，以及另外 %n 项过宽的权限</numerusform></translation></message>
   <message><source>%1, because %2</source>
@@ -16795,6 +16853,8 @@
     <translation><numerusform>%n 个主题有 ACL，但并不存在。</numerusform></translation></message>
   <message><source>A hanging transaction stops compaction in %1.</source>
     <translation>一个悬挂事务阻止了 %1 的压实。</translation></message>
+  <message><source>A leader serves the producers and consumers of its partition. Other replicas are in sync and could lead.</source>
+    <translation>Leader 为其分区的生产者和消费者提供服务。其他副本已同步，可以担任 Leader。</translation></message>
   <message><source>A new topic with such a name would be open to these principals.</source>
     <translation>以此类名称新建的主题将对这些主体开放。</translation></message>
   <message><source>A partition is offline while its broker is stopped, and lost with that broker's disk.</source>
@@ -16833,8 +16893,6 @@
     <translation>已接受风险项 %1</translation></message>
   <message><source>Access</source>
     <translation>访问控制</translation></message>
-  <message><source>Add a replica once three brokers are up.</source>
-    <translation>待有三个 Broker 运行后，添加一个副本。</translation></message>
   <message><source>Add replicas</source>
     <translation>添加副本</translation></message>
   <message><source>Add replicas once every partition has a leader and none is moving.</source>
@@ -16865,12 +16923,18 @@
     <translation>Broker %1 存有 %2，而 Broker %3 只有 %4。</translation></message>
   <message><source>Broker %1 is down or behind.</source>
     <translation>Broker %1 已宕机或落后。</translation></message>
+  <message><source>Broker %1 leads %2 of the %3 partitions of the larger topics.</source>
+    <translation>在较大主题的 %3 个分区中，Broker %1 是其中 %2 个的 Leader。</translation></message>
+  <message><source>Broker %1 leads all partitions of %2.</source>
+    <translation>Broker %1 是 %2 所有分区的 Leader。</translation></message>
   <message><source>Broker %1 never compacts, because its log cleaner is off.</source>
     <translation>Broker %1 从不压实，因为其日志清理器已关闭。</translation></message>
   <message numerus="yes"><source>Broker %1's disk will be full in %2, and %Ln other disk(s) within a month.</source>
     <translation><numerusform>Broker %1 的磁盘还有%2就会写满，另有 %Ln 个磁盘将在一个月内写满。</numerusform></translation></message>
   <message><source>Broker %1's disk will be full in %2.</source>
     <translation>Broker %1 的磁盘还有%2就会写满。</translation></message>
+  <message><source>Change leaders</source>
+    <translation>更改 Leader</translation></message>
   <message><source>Change settings</source>
     <translation>更改配置</translation></message>
   <message><source>Command</source>
@@ -16923,8 +16987,12 @@
     <translation>磁盘</translation></message>
   <message><source>Enlarge the disk, add brokers, or shorten the retention of the growing topics.</source>
     <translation>扩容磁盘、添加 Broker，或缩短增长中的主题的保留时间。</translation></message>
+  <message><source>Enlarge the disks, or choose a retention that deletes messages. The disks have no room for a limit above the present size.</source>
+    <translation>请扩大磁盘，或选择会删除消息的保留配置。磁盘空间不足以容纳高于当前大小的上限。</translation></message>
   <message><source>Every user has %1.</source>
     <translation>每个用户都拥有%1。</translation></message>
+  <message><source>Every user may change ACLs and delete topics, because the cluster itself has no ACL.</source>
+    <translation>由于集群本身没有 ACL，每个用户都可以修改 ACL 和删除主题。</translation></message>
   <message><source>Every user may read, write and delete %1.</source>
     <translation>每个用户都可以读取、写入和删除 %1。</translation></message>
   <message><source>Evidence</source>
@@ -16955,6 +17023,8 @@
     <translation>ID</translation></message>
   <message><source>If the in-sync replicas fail, one that lags becomes the leader, and what it lacks is lost.</source>
     <translation>如果已同步副本发生故障，落后的副本会成为 Leader，其缺少的消息将会丢失。</translation></message>
+  <message numerus="yes"><source>In %Ln topic(s), one broker leads all partitions.</source>
+    <translation><numerusform>在 %Ln 个主题中，所有分区的 Leader 都是同一个 Broker。</numerusform></translation></message>
   <message numerus="yes"><source>In %Ln topic(s), one partition holds far more than the others.</source>
     <translation><numerusform>在 %Ln 个主题中，有一个分区的数据远多于其他分区。</numerusform></translation></message>
   <message><source>It gains %1 a day, and has %2 left.</source>
@@ -16971,30 +17041,38 @@
     <translation>Kafka 不报告不属于任何组的消费者</translation></message>
   <message><source>Kafka stores such an ACL without complaint, and never applies it.</source>
     <translation>Kafka 会保存这样的 ACL 而不报错，但从不应用。</translation></message>
-  <message><source>Keep %1 at its present size, so that new messages push out the oldest.</source>
-    <translation>将 %1 保持在当前大小，使新消息挤掉最旧的消息。</translation></message>
-  <message numerus="yes"><source>Keep %Ln topic(s) at their present size, so that new messages push out the oldest.</source>
-    <translation><numerusform>将 %Ln 个主题保持在当前大小，使新消息挤掉最旧的消息。</numerusform></translation></message>
   <message><source>Keep the messages longer, and let the group continue at the oldest one.</source>
     <translation>延长消息的保留时间，并让该组从最旧的消息继续。</translation></message>
   <message><source>Keep the messages longer, so that the group can catch up.</source>
     <translation>延长消息的保留时间，以便该组追上。</translation></message>
   <message><source>Kind</source>
     <translation>类型</translation></message>
+  <message><source>Largest partition</source>
+    <translation>最大分区</translation></message>
   <message><source>Last active</source>
     <translation>最后活动</translation></message>
   <message><source>Last write</source>
     <translation>最后写入</translation></message>
+  <message><source>Leads</source>
+    <translation>担任 Leader</translation></message>
+  <message numerus="yes"><source>Let other replicas lead %Ln partition(s). No data is copied.</source>
+    <translation><numerusform>让其他副本担任 %Ln 个分区的 Leader。不会复制数据。</numerusform></translation></message>
   <message><source>Let the brokers compress new messages with zstd, which every consumer must support.</source>
     <translation>让 Broker 用 zstd 压缩新消息，所有消费者都必须支持 zstd。</translation></message>
   <message><source>Let the group continue at the oldest message that is left.</source>
     <translation>让该组从现存最旧的消息继续。</translation></message>
-  <message><source>Limit each partition to at least twice its present size. Nothing is deleted now.</source>
-    <translation>为每个分区设置上限，至少为其当前大小的两倍。现在不会删除任何内容。</translation></message>
+  <message><source>Limit</source>
+    <translation>上限</translation></message>
   <message><source>Limit the size</source>
     <translation>限制大小</translation></message>
-  <message><source>Lists the trouble that has not happened yet, worst first, and changes nothing. It exits with 3 if a severe finding is not accepted, or if a broker's outage kept it from checking.</source>
-    <translation>列出尚未发生的问题，最严重的在前，不做任何更改。如果有严重风险项未被接受，或 Broker 故障导致无法检查，则以退出码 3 结束。</translation></message>
+  <message><source>Limit the size of %1, so that new messages push out the oldest.</source>
+    <translation>限制 %1 的大小，让新消息挤出最旧的消息。</translation></message>
+  <message numerus="yes"><source>Limit the size of %Ln topic(s), so that new messages push out the oldest.</source>
+    <translation><numerusform>限制 %Ln 个主题的大小，让新消息挤出最旧的消息。</numerusform></translation></message>
+  <message><source>Limit the size of each partition. Nothing is deleted now.</source>
+    <translation>限制每个分区的大小。现在不会删除任何内容。</translation></message>
+  <message><source>Lists the trouble that has not happened yet, worst first, and changes nothing. It exits with 3 if a severe finding is not accepted, or if the login's rights or an outage hid something.</source>
+    <translation>按严重程度列出尚未发生的问题，不做任何更改。如果有严重的风险项未被接受，或登录身份的权限或故障导致部分内容不可见，则以 3 退出。</translation></message>
   <message><source>Loses quorum</source>
     <translation>失去仲裁</translation></message>
   <message><source>Lost</source>
@@ -17041,6 +17119,8 @@
     <translation>离线</translation></message>
   <message><source>On all replicas</source>
     <translation>所有副本合计</translation></message>
+  <message><source>Once a partition reaches its limit, retention deletes messages that are kept now.</source>
+    <translation>分区达到上限后，保留策略将删除目前保留的消息。</translation></message>
   <message><source>One leaked login would expose every topic, including future ones.</source>
     <translation>只要一个登录身份泄露，所有主题（包括将来的主题）都会暴露。</translation></message>
   <message><source>One mistake or leaked login could harm data that belongs to others.</source>
@@ -17061,8 +17141,8 @@
     <translation>每天</translation></message>
   <message><source>Rack</source>
     <translation>机架</translation></message>
-  <message><source>Raise the replicas of %1 to %2, and let writes go on without one of them.</source>
-    <translation>将 %1 的副本数增至 %2，并允许在缺少其中一个副本时继续写入。</translation></message>
+  <message><source>Raise the replicas of %1 to %2, and lower min.insync.replicas so that writes go on.</source>
+    <translation>将 %1 的副本数提高到 %2，并调低 min.insync.replicas 以便继续写入。</translation></message>
   <message><source>Raise the replicas of %1 to %2.</source>
     <translation>将 %1 的副本数增至 %2。</translation></message>
   <message><source>Reason</source>
@@ -17097,8 +17177,6 @@
     <translation>将所有 Broker 的 %1 设为 %2。</translation></message>
   <message><source>Set %1 to Kafka's default, %2.</source>
     <translation>将 %1 设为 Kafka 的默认值 %2。</translation></message>
-  <message><source>Set a limit</source>
-    <translation>设置上限</translation></message>
   <message><source>Set authorizer.class.name on the brokers, and give each client its ACLs.</source>
     <translation>在 Broker 上设置 authorizer.class.name，并为每个客户端添加所需的 ACL。</translation></message>
   <message><source>Set log.cleaner.enable=true and log.cleaner.threads to at least 1 in the brokers' configuration, and restart them.</source>
@@ -17131,6 +17209,10 @@
     <translation>启动更多 Broker，然后添加副本。</translation></message>
   <message><source>Start the brokers that are down, and let them catch up.</source>
     <translation>启动已宕机的 Broker，并等待其追上。</translation></message>
+  <message><source>Start the brokers that are down, and then add replicas.</source>
+    <translation>请先启动已宕机的 Broker，再添加副本。</translation></message>
+  <message><source>Start the group within %1, or Kafka deletes its offsets.</source>
+    <translation>请在 %1 内启动该组，否则 Kafka 会删除其偏移量。</translation></message>
   <message><source>Stop nothing until they have caught up.</source>
     <translation>在其追上之前，不要停止任何节点。</translation></message>
   <message><source>Stopping %1 now would lose messages of %2.</source>
@@ -17239,6 +17321,8 @@
     <translation>Broker %1</translation></message>
   <message><source>broker %1 did not report its disks</source>
     <translation>Broker %1 未报告其磁盘</translation></message>
+  <message><source>broker %1 did not report the size of a disk</source>
+    <translation>Broker %1 未报告某个磁盘的大小</translation></message>
   <message><source>broker %1 is down</source>
     <translation>Broker %1 已宕机</translation></message>
   <message><source>broker %1 or %2</source>
@@ -17293,6 +17377,8 @@
     <translation>大小未知</translation></message>
   <message><source>skewed brokers</source>
     <translation>数据倾斜的 Broker</translation></message>
+  <message><source>skewed leaders</source>
+    <translation>Leader 分布不均</translation></message>
   <message><source>skewed partitions</source>
     <translation>数据倾斜的分区</translation></message>
   <message><source>some disks and racks</source>
@@ -17303,8 +17389,6 @@
     <translation>部分分区的消息</translation></message>
   <message><source>some topics</source>
     <translation>部分主题</translation></message>
-  <message><source>some topics' settings</source>
-    <translation>部分主题的配置</translation></message>
   <message><source>the ACLs</source>
     <translation>ACL</translation></message>
   <message><source>the brokers %1 are down</source>
@@ -17321,8 +17405,6 @@
     <translation>Broker 的磁盘</translation></message>
   <message><source>the brokers' settings</source>
     <translation>Broker 的配置</translation></message>
-  <message><source>the cluster did not report them</source>
-    <translation>集群未报告这些内容</translation></message>
   <message><source>the cluster does not report %1</source>
     <translation>集群不报告 %1</translation></message>
   <message><source>the cluster was not asked</source>
@@ -17361,6 +17443,8 @@
     <translation>用户</translation></message>
   <message><source>their offsets could not be read</source>
     <translation>无法读取其偏移量</translation></message>
+  <message><source>their settings</source>
+    <translation>它们的配置</translation></message>
   <message><source>this login may not read %1</source>
     <translation>此登录身份无权读取 %1</translation></message>
   <message><source>this was not checked, because %1</source>
@@ -17379,6 +17463,8 @@
     <translation>未同步 Leader 选举</translation></message>
   <message><source>what compression would save</source>
     <translation>压缩可节省的空间</translation></message>
+  <message><source>when groups were last active</source>
+    <translation>各组最后活跃的时间</translation></message>
   <message><source>which findings are accepted</source>
     <translation>哪些风险项已被接受</translation></message>
   <message><source>within %1</source>
@@ -19377,6 +19463,8 @@
     <translation>该 Schema 将成为 %1 的版本 %2。</translation></message>
   <message><source>The secret differs.</source>
     <translation>机密信息不同。</translation></message>
+  <message><source>The settings from %1 remove messages that %2 keeps now.</source>
+    <translation>来自 %1 的配置会删除 %2 目前保留的消息。</translation></message>
   <message><source>The settings of these brokers could not be read: %1 (%2).</source>
     <translation>无法读取以下 Broker 的配置：%1（%2）。</translation></message>
   <message><source>The state consists of broker settings, topics, ACLs, quotas, schemas and connectors, without secrets. If something could not be read, the export says so and the exit code is 3.</source>
@@ -19499,6 +19587,8 @@
     <translation>其兼容性仍为 NONE，因为未能恢复：%1</translation></message>
   <message><source>min.insync.replicas is lowered to the number of replicas for %1.</source>
     <translation>%1 的 min.insync.replicas 将降至副本数。</translation></message>
+  <message><source>min.insync.replicas=1 is left out, because %1 has more replicas here.</source>
+    <translation>由于 %1 在此处有更多副本，已略过 min.insync.replicas=1。</translation></message>
   <message><source>no broker is up</source>
     <translation>没有在线的 Broker</translation></message>
   <message><source>not managed</source>
@@ -20095,8 +20185,6 @@
     <translation>偏移量</translation></message>
   <message><source>Old readers</source>
     <translation>旧读取方</translation></message>
-  <message><source>Once a partition reaches its limit, retention deletes messages that are kept now.</source>
-    <translation>分区达到上限后，保留策略将删除目前保留的消息。</translation></message>
   <message><source>Open group</source>
     <translation>打开组</translation></message>
   <message><source>Open topic</source>
@@ -20671,8 +20759,6 @@
     <translation>将 Broker 的配置重置为默认值</translation></message>
   <message><source>Reset settings of topics to their defaults</source>
     <translation>将主题的配置重置为默认值</translation></message>
-  <message><source>Retention and compaction are counted separately, so a message may be in both figures.</source>
-    <translation>保留和压实分别统计，因此一条消息可能同时计入两者。</translation></message>
   <message><source>Retention has no effect, because cleanup.policy does not include delete.</source>
     <translation>cleanup.policy 不包含 delete，因此保留配置不起作用。</translation></message>
   <message><source>Samsa could not find out whether they are still writing to it.</source>
@@ -21326,8 +21412,6 @@
 </context>
 <context>
   <name>Watch</name>
-  <message><source>%1 It has lost none since %2.</source>
-    <translation>%1 自 %2 起未再丢失消息。</translation></message>
   <message><source>%1 It looks fine now, and Samsa is checking that it stays that way.</source>
     <translation>%1目前看来已正常，Samsa 正在确认能否保持。</translation></message>
   <message><source>%1 It usually gets about %2.</source>
@@ -21342,6 +21426,8 @@
     <translation>%1 跟不上 %2。</translation></message>
   <message><source>%1 cannot keep up with a surge in %2.</source>
     <translation>%1 跟不上 %2 的流量激增。</translation></message>
+  <message><source>%1 groups are stalled or commit only rarely, and %2 is furthest behind.</source>
+    <translation>%1 个组已停滞或很少提交，其中 %2 落后最多。</translation></message>
   <message><source>%1 has no consumer that reads %2.</source>
     <translation>%1 没有读取 %2 的消费者。</translation></message>
   <message><source>%1 is blocked by an open transaction in %2.</source>
@@ -21352,6 +21438,8 @@
     <translation>%1 因热点分区而在 %2 中越落越远。</translation></message>
   <message><source>%1 is falling behind in %2, where a member is slower than the others.</source>
     <translation>%1 在 %2 中越落越远，其中一个成员比其他成员慢。</translation></message>
+  <message><source>%1 is stuck in %2, or commits only rarely.</source>
+    <translation>%1 卡在 %2，或者很少提交。</translation></message>
   <message><source>%1 is stuck in %2.</source>
     <translation>%1 卡在 %2。</translation></message>
   <message><source>%1 is stuck in a rebalance.</source>
@@ -23981,6 +24069,8 @@
     <translation>身份</translation></message>
   <message><source>Check access</source>
     <translation>检查访问权限</translation></message>
+  <message><source>Check the host: %1.</source>
+    <translation>请检查主机：%1。</translation></message>
   <message><source>Enter a name, or a pattern such as orders.*, to see who is allowed to use it. Add a principal to see which ACL decides.</source>
     <translation>输入名称或 orders.* 这样的模式，查看谁可以使用。再添加主体，可查看由哪条 ACL 决定。</translation></message>
   <message><source>Host</source>
@@ -33410,8 +33500,8 @@
   <name>ui::topics::HeadlineCard</name>
   <message><source>Kept for</source>
     <translation>保留时长</translation></message>
-  <message><source>Last message</source>
-    <translation>最后一条消息</translation></message>
+  <message><source>Newest timestamp</source>
+    <translation>最新时间戳</translation></message>
   <message><source>Summary</source>
     <translation>摘要</translation></message>
   <message><source>as of %1</source>
