@@ -73,7 +73,7 @@ private slots:
                 for (const Problem& problem : cluster.session.problems()->open())
                     labels.insert(labelOf(problem));
             });
-            QCOMPARE(labels, {u"No commits"_s});
+            QCOMPARE(labels, QSet{u"No commits"_s});
             QCOMPARE(cluster.records(), u"stalled a ended");
         }
     }
