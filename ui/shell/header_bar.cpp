@@ -85,7 +85,8 @@ private:
     HeaderSubTab m_tab;
 };
 
-HeaderBar::HeaderBar(QWidget* parent) : QWidget(parent) {
+HeaderBar::HeaderBar(QWidget* parent)
+    : QWidget(parent) {
     setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     auto* layout = new QHBoxLayout(this);
     layout->setContentsMargins(theme::kPad, 0, theme::kPageGap, 1);
@@ -202,18 +203,18 @@ void HeaderBar::showSubTabs(const QList<HeaderSubTab>& subTabs) {
 void HeaderBar::showTools(QWidget* tools) {
     if (m_tools == tools)
         return;
-    if (m_tools) {
-        m_toolLayout->removeWidget(m_tools);
-        m_tools->hide();
-        if (m_toolsOwner)
-            m_tools->setParent(m_toolsOwner);
-    }
-    m_tools = tools;
+    const QPointer<QWidget> earlier = std::exchange(m_tools, tools);
+    const QPointer<QWidget> owner = std::exchange(m_toolsOwner, tools != nullptr ? tools->parentWidget() : nullptr);
     if (tools != nullptr) {
-        m_toolsOwner = tools->parentWidget();
         m_toolLayout->addWidget(tools);
         tools->show();
     }
+    if (!earlier)
+        return;
+    m_toolLayout->removeWidget(earlier);
+    earlier->hide(); // That may move the focus, and so show the header again before it returns.
+    if (earlier && owner && earlier != m_tools)
+        earlier->setParent(owner);
 }
 
 static int widthOfTools(const PageHeader& header) {
@@ -394,11 +395,15 @@ void HeaderBar::fit() {
         if (i < m_pillCount && !shown)
             dropped.append(m_pills[i]->text());
     }
-    m_title->setToolTip(dropped.isEmpty() ? QString() : QStringLiteral("<span>%1</span>").arg(dropped.join(QStringLiteral("; ")).toHtmlEscaped()));
+    m_title->setToolTip(
+        dropped.isEmpty() ? QString()
+                          : QStringLiteral("<span>%1</span>").arg(dropped.join(QStringLiteral("; ")).toHtmlEscaped()));
     m_title->setAccessibleDescription(dropped.join(QStringLiteral("; ")));
 }
 
-void HeaderBar::resizeEvent(QResizeEvent*) { fit(); }
+void HeaderBar::resizeEvent(QResizeEvent*) {
+    fit();
+}
 
 void HeaderBar::changeEvent(QEvent* event) {
     QWidget::changeEvent(event);

@@ -236,6 +236,24 @@ private slots:
         QCOMPARE(shown, QStringList{u"incomplete"_s});
     }
 
+    void theHeaderMayBeShownAgainWhileItsToolsAreHidden() {
+        struct Tools : QWidget {
+            void hideEvent(QHideEvent* /*event*/) override { onHide(); }
+            std::function<void()> onHide = [] {};
+        };
+        QWidget page;
+        ui::shell::HeaderBar bar;
+        auto* tools = new Tools;
+        tools->setParent(&page);
+        ui::shell::PageHeader header;
+        header.tools = tools;
+        bar.show(header);
+        bar.setVisible(true);
+        tools->onHide = [&bar] { bar.show({}); };
+        bar.show({});
+        QCOMPARE(tools->parentWidget(), &page);
+    }
+
     void aBandWrapsItsExplanation() {
         ui::shell::Band band(ui::shell::Band::Look::Tinted, nullptr);
         band.setFixedWidth(500);
