@@ -131,7 +131,8 @@ Result<Checked> findAclsWithoutTopic(const Facts& facts) {
         return std::unexpected(facts.acls.error());
     if (facts.acls->isEmpty())
         return Checked();
-    const auto rules = aclsOfMissingTopics(facts, AccessFacts(facts));
+    const AccessFacts acls(facts);
+    const auto rules = aclsOfMissingTopics(facts, acls);
     if (rules.isEmpty())
         return Checked();
     if (!facts.topicVisibility.isExact())
@@ -146,6 +147,12 @@ Result<Checked> findAclsWithoutTopic(const Facts& facts) {
             : Text::tr("%n topic(s) have ACLs, but do not exist.", nullptr, static_cast<int>(finding.subjects.size()));
     finding.evidence = {Text::tr("A new topic with such a name would be open to these principals."), aclTable(rules)};
     finding.fix = deletionOfAcls(rules);
+    const auto mayCreateTopic = [&acls](const AclRule& rule) {
+        const access::Question question{rule.principal, {}, AclResource::Topic, rule.name};
+        return acls.evaluator().allows(question, client::AclOperation::Create);
+    };
+    if (std::ranges::any_of(rules, mayCreateTopic))
+        finding.fix = withLockoutOfUnseenClients(finding.fix);
     return Checked{{finding}};
 }
 

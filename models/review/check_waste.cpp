@@ -40,11 +40,11 @@ void wordIdleTopics(Finding& finding, int days, std::optional<qint64> bytes) {
     const QString size = bytes ? format::bytes(*bytes) : Text::tr("size unknown");
     const auto count = static_cast<int>(finding.subjects.size());
     finding.doubted = count == 1 ? Text::tr("no group reads it") : Text::tr("no group reads them");
-    finding.sentence = count == 1
-                           ? Text::tr("%1 (%2) has had no message for %3 days, and %4.")
-                                 .arg(finding.subjects.first(), size, format::count(days), finding.doubted)
-                           : Text::tr("%Ln topic(s) (%1) have had no message for %2 days, and %3.", nullptr, count)
-                                 .arg(size, format::count(days), finding.doubted);
+    finding.sentence =
+        count == 1 ? Text::tr("%1 (%2) has no message dated in the last %3 days, and %4.")
+                         .arg(finding.subjects.first(), size, format::count(days), finding.doubted)
+                   : Text::tr("%Ln topic(s) (%1) have no message dated in the last %2 days, and %3.", nullptr, count)
+                         .arg(size, format::count(days), finding.doubted);
     finding.evidence.headline = bytes ? Text::tr("Deleting would free %1 on all replicas.").arg(size)
                                       : Text::tr("Deleting would free space on all replicas.");
 }
@@ -56,7 +56,7 @@ Result<Checked> checkIdleTopics(const Facts& facts) {
         return fail(ErrorCode::Refused, {}, facts.groupVisibility.reason);
     Finding finding{.certainty = Certainty::atMost(Text::tr("Kafka does not report consumers without a group")),
                     .evidence = {.table = {{{u"topic"_s, Text::tr("Topic")},
-                                            {u"idle"_s, Text::tr("Last write"), true},
+                                            {u"idle"_s, Text::tr("Newest timestamp"), true},
                                             {u"bytes"_s, Text::tr("All replicas"), true}}}}};
     Checked checked;
     QList<operations::Change> deletions;

@@ -128,8 +128,8 @@ Fix narrowingFix(const QList<AclRule>& wide, const std::optional<QList<AclRule>>
                          "say which clients rely on them.")};
     const auto count = static_cast<int>(replacements->size());
     return {count == 0 ? Text::tr("Delete the broad ACLs.")
-                       : Text::tr("Replace the broad ACLs with %n narrower one(s), for what groups read and what was "
-                                  "written in the last day.",
+                       : Text::tr("Replace the broad ACLs with %n narrower one(s), for what groups read and for each "
+                                  "topic that anyone wrote to in the last day.",
                                   nullptr, count),
             Text::tr("Narrow access"), access::AlterAcls{*replacements, wide}};
 }

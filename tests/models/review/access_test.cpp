@@ -124,6 +124,16 @@ private slots:
         QCOMPARE(*built.facts.acls, QList{acl(u"ana"_s, Operation::Read, u"orders"_s)});
     }
 
+    void theAclsOfATopicThatItsProducerMayCreateNeedConsent() {
+        const auto write = acl(u"ana"_s, Operation::Write, u"future"_s);
+        const auto needsConsent = [](const QList<client::AclRule>& acls) { // Only a batch carries a harm.
+            const auto fix = cluster(acls).findings(u"acl-without-topic"_s).first().fix;
+            return fix.change.as<models::access::AlterAcls>() == nullptr;
+        };
+        QVERIFY(!needsConsent({write}));
+        QVERIFY(needsConsent({write, acl(u"ana"_s, Operation::Create, u"kafka-cluster"_s, Resource::Cluster)}));
+    }
+
     void aDenialIsCorrectedUnlessThatStopsAGroup() {
         auto denial = acl(u"ana"_s, Operation::Read, u"ord*"_s);
         denial.permission = client::AclPermission::Deny;

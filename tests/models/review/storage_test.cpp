@@ -336,8 +336,9 @@ private slots:
         cluster.facts.uses[u"read"_s].readers = QStringList{u"billing"_s};
         writeEvenly(cluster, u"monthly"_s, {kTestMb, 100, 31});
         const auto finding = cluster.findings(u"idle-topic"_s).value(0);
-        QCOMPARE(finding.sentence, u"legacy (%1) has had no message for 90 days, and no group reads it."_s.arg(
-                                       format::bytes(3 * kTestMb)));
+        QCOMPARE(finding.sentence,
+                 u"legacy (%1) has no message dated in the last 90 days, and no group reads it."_s.arg(
+                     format::bytes(3 * kTestMb)));
 
         cluster.facts.groupVisibility = Certainty::atLeast(u"some groups are hidden"_s);
         QVERIFY(cluster.findings(u"idle-topic"_s).isEmpty() && wasLeftUnchecked(cluster, u"idle-topic"_s));
