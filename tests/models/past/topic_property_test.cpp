@@ -2,6 +2,7 @@
 #include "tests/models/past/topic_reading.h"
 #include "tests/support/test_registry.h"
 
+#include <QDataStream>
 #include <QRandomGenerator>
 #include <QTest>
 
@@ -106,6 +107,27 @@ private slots:
             for (const auto& log : {past::topicLogFromBytes(damaged), past::topicLogFromBytes(bytes.left(i))})
                 QVERIFY(log == past::TopicLog() || log == reading.log());
         }
+    }
+
+    void aLogOfTheReleasedFormatOpens() {
+        QByteArray plain;
+        QDataStream out(&plain, QIODevice::WriteOnly);
+        out.setVersion(QDataStream::Qt_6_0);
+        const auto write = [&out](const QList<qint64>& numbers) {
+            for (const qint64 number : numbers)
+                out << number;
+        };
+        out << QStringLiteral("orders") << QStringLiteral("id") << qint64{9000} << true << false << false << qint64{-1}
+            << false << false << qint64{0} << qint32{1};
+        write({0, 70, 0, 0, 1000, 8000, 0, 70, 0}); // The partition's offsets and timestamps.
+        out << qint32{1};
+        write({5000, 40, 10});                                                        // A lookup.
+        out << qint32{1} << qint64{40} << false << true << qint64{5010} << qint64{0}; // A finding.
+        out << QMap<qint64, qint64>();
+        const past::TopicLog log = past::topicLogFromBytes('\2' + qCompress(plain));
+        QCOMPARE(log.partitions.size(), 1);
+        QCOMPARE(log.partitions[0].findings.value(40).oldestMs, 5010);
+        QCOMPARE(endAt(log, 0, 5000).value_or(-1), 40);
     }
 
     void oldLookupsAreThinned() {
