@@ -6039,6 +6039,8 @@
     <translation>Ein statisches Mitglied behält seine Partitionen, bis seine Sitzung abläuft.</translation></message>
   <message><source>Abort the hanging transaction.</source>
     <translation>Brechen Sie die hängende Transaktion ab.</translation></message>
+  <message numerus="yes"><source>About %Ln message(s) were deleted before the group read them, and perhaps more earlier.</source>
+    <translation><numerusform>Etwa %Ln Nachricht wurde gelöscht, bevor die Gruppe sie gelesen hat, und zuvor womöglich weitere.</numerusform><numerusform>Etwa %Ln Nachrichten wurden gelöscht, bevor die Gruppe sie gelesen hat, und zuvor womöglich weitere.</numerusform></translation></message>
   <message numerus="yes"><source>About %Ln message(s) were deleted before the group read them.</source>
     <translation><numerusform>Etwa %Ln Nachricht wurde gelöscht, bevor die Gruppe sie gelesen hat.</numerusform><numerusform>Etwa %Ln Nachrichten wurden gelöscht, bevor die Gruppe sie gelesen hat.</numerusform></translation></message>
   <message><source>Add a fifth consumer.</source>
@@ -6063,8 +6065,6 @@
     <translation>Um %1 ging der Offset von %2 um %3 zurück.</translation></message>
   <message><source>At any moment</source>
     <translation>Jeden Moment</translation></message>
-  <message numerus="yes"><source>At least %Ln message(s) were deleted before the group read them.</source>
-    <translation><numerusform>Mindestens %Ln Nachricht wurde gelöscht, bevor die Gruppe sie gelesen hat.</numerusform><numerusform>Mindestens %Ln Nachrichten wurden gelöscht, bevor die Gruppe sie gelesen hat.</numerusform></translation></message>
   <message><source>At the moment, messages arrive faster than the group reads them.</source>
     <translation>Derzeit kommen mehr Nachrichten an, als die Gruppe liest.</translation></message>
   <message><source>Broker %1 holds %2 of unread messages, and producers write %3 to it. The consumers commit too rarely for Samsa to measure their rate, which is typical of throttling.</source>
@@ -16779,8 +16779,8 @@
 </context>
 <context>
   <name>Review</name>
-  <message><source>%1 (%2) has had no message for %3 days, and %4.</source>
-    <translation>%1 (%2) hat seit %3 Tagen keine Nachricht erhalten, und %4.</translation></message>
+  <message><source>%1 (%2) has no message dated in the last %3 days, and %4.</source>
+    <translation>%1 (%2) hat keine Nachricht mit einem Zeitstempel aus den letzten %3 Tagen, und %4.</translation></message>
   <message><source>%1 (in part)</source>
     <translation>%1 (teilweise)</translation></message>
   <message><source>%1 This leaves out what you accepted: %2.</source>
@@ -16839,8 +16839,8 @@
     <translation><numerusform>%Ln weiteres Topic</numerusform><numerusform>%Ln weitere Topics</numerusform></translation></message>
   <message numerus="yes"><source>%Ln topic(s)</source>
     <translation><numerusform>%Ln Topic</numerusform><numerusform>%Ln Topics</numerusform></translation></message>
-  <message numerus="yes"><source>%Ln topic(s) (%1) have had no message for %2 days, and %3.</source>
-    <translation><numerusform>%Ln Topic (%1) hat seit %2 Tagen keine Nachricht erhalten, und %3.</numerusform><numerusform>%Ln Topics (%1) haben seit %2 Tagen keine Nachricht erhalten, und %3.</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln topic(s) (%1) have no message dated in the last %2 days, and %3.</source>
+    <translation><numerusform>%Ln Topic (%1) hat keine Nachricht mit einem Zeitstempel aus den letzten %2 Tagen, und %3.</numerusform><numerusform>%Ln Topics (%1) haben keine Nachricht mit einem Zeitstempel aus den letzten %2 Tagen, und %3.</numerusform></translation></message>
   <message numerus="yes"><source>%Ln topic(s) grow without limit.</source>
     <translation><numerusform>%Ln Topic wächst unbegrenzt.</numerusform><numerusform>%Ln Topics wachsen unbegrenzt.</numerusform></translation></message>
   <message numerus="yes"><source>%n ACL(s) can match no client, so nobody gains access.</source>
@@ -17051,8 +17051,6 @@
     <translation>Größte Partition</translation></message>
   <message><source>Last active</source>
     <translation>Zuletzt aktiv</translation></message>
-  <message><source>Last write</source>
-    <translation>Zuletzt geschrieben</translation></message>
   <message><source>Leads</source>
     <translation>Leader von</translation></message>
   <message numerus="yes"><source>Let other replicas lead %Ln partition(s). No data is copied.</source>
@@ -17097,6 +17095,8 @@
     <translation>Braucht Broker</translation></message>
   <message><source>Neither retention nor compaction removes any message.</source>
     <translation>Weder Retention noch Compaction entfernt Nachrichten.</translation></message>
+  <message><source>Newest timestamp</source>
+    <translation>Neuester Zeitstempel</translation></message>
   <message><source>No other finding is severe.</source>
     <translation>Kein anderer Befund ist schwer.</translation></message>
   <message><source>No risks were found in what could be checked.</source>
@@ -17155,8 +17155,8 @@
     <translation>Befund %1 wieder geöffnet</translation></message>
   <message><source>Replace each denial with one that Kafka can match, as its reason says.</source>
     <translation>Ersetzen Sie jedes Verbot durch eines, das Kafka anwenden kann, wie es der jeweilige Grund beschreibt.</translation></message>
-  <message numerus="yes"><source>Replace the broad ACLs with %n narrower one(s), for what groups read and what was written in the last day.</source>
-    <translation><numerusform>Ersetzen Sie die weitreichenden ACLs durch %n engere für das, was Gruppen lesen und was in den letzten 24 Stunden geschrieben wurde.</numerusform><numerusform>Ersetzen Sie die weitreichenden ACLs durch %n engere für das, was Gruppen lesen und was in den letzten 24 Stunden geschrieben wurde.</numerusform></translation></message>
+  <message numerus="yes"><source>Replace the broad ACLs with %n narrower one(s), for what groups read and for each topic that anyone wrote to in the last day.</source>
+    <translation><numerusform>Ersetzen Sie die weitreichenden ACLs durch %n engere für das, was Gruppen lesen, und für jedes Topic, in das in den letzten 24 Stunden irgendjemand geschrieben hat.</numerusform><numerusform>Ersetzen Sie die weitreichenden ACLs durch %n engere für das, was Gruppen lesen, und für jedes Topic, in das in den letzten 24 Stunden irgendjemand geschrieben hat.</numerusform></translation></message>
   <message><source>Replicas</source>
     <translation>Replikate</translation></message>
   <message><source>Reset offsets</source>

@@ -324,10 +324,10 @@
 </context>
 <context>
   <name>Diagnosis</name>
+  <message numerus="yes"><source>About %Ln message(s) were deleted before the group read them, and perhaps more earlier.</source>
+    <translation><numerusform>About %Ln message was deleted before the group read it, and perhaps more earlier.</numerusform><numerusform>About %Ln messages were deleted before the group read them, and perhaps more earlier.</numerusform></translation></message>
   <message numerus="yes"><source>About %Ln message(s) were deleted before the group read them.</source>
     <translation><numerusform>About %Ln message was deleted before the group read it.</numerusform><numerusform>About %Ln messages were deleted before the group read them.</numerusform></translation></message>
-  <message numerus="yes"><source>At least %Ln message(s) were deleted before the group read them.</source>
-    <translation><numerusform>At least %Ln message was deleted before the group read it.</numerusform><numerusform>At least %Ln messages were deleted before the group read them.</numerusform></translation></message>
   <message numerus="yes"><source>In that time a member has left at least %Ln time(s). The last one seen was %1 on %2, at %3.</source>
     <translation><numerusform>In that time a member has left at least once. The last one seen was %1 on %2, at %3.</numerusform><numerusform>In that time a member has left at least %Ln times. The last one seen was %1 on %2, at %3.</numerusform></translation></message>
   <message numerus="yes"><source>In the last %1, %Ln member(s) left soon after joining, about one every %2: %3.</source>
@@ -731,8 +731,8 @@
     <translation><numerusform>%Ln other topic</numerusform><numerusform>%Ln other topics</numerusform></translation></message>
   <message numerus="yes"><source>%Ln topic(s)</source>
     <translation><numerusform>%Ln topic</numerusform><numerusform>%Ln topics</numerusform></translation></message>
-  <message numerus="yes"><source>%Ln topic(s) (%1) have had no message for %2 days, and %3.</source>
-    <translation><numerusform>%Ln topic (%1) has had no message for %2 days, and %3.</numerusform><numerusform>%Ln topics (%1) have had no message for %2 days, and %3.</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln topic(s) (%1) have no message dated in the last %2 days, and %3.</source>
+    <translation><numerusform>%Ln topic (%1) has no message dated in the last %2 days, and %3.</numerusform><numerusform>%Ln topics (%1) have no message dated in the last %2 days, and %3.</numerusform></translation></message>
   <message numerus="yes"><source>%Ln topic(s) grow without limit.</source>
     <translation><numerusform>%Ln topic grows without limit.</numerusform><numerusform>%Ln topics grow without limit.</numerusform></translation></message>
   <message numerus="yes"><source>%n ACL(s) can match no client, so nobody gains access.</source>
@@ -765,8 +765,8 @@
     <translation><numerusform>Limit the size of %Ln topic, so that new messages push out the oldest.</numerusform><numerusform>Limit the size of %Ln topics, so that new messages push out the oldest.</numerusform></translation></message>
   <message numerus="yes"><source>Move %Ln partition(s) (%1) to brokers that hold less.</source>
     <translation><numerusform>Move %Ln partition (%1) to brokers that hold less.</numerusform><numerusform>Move %Ln partitions (%1) to brokers that hold less.</numerusform></translation></message>
-  <message numerus="yes"><source>Replace the broad ACLs with %n narrower one(s), for what groups read and what was written in the last day.</source>
-    <translation><numerusform>Replace the broad ACLs with %n narrower one, for what groups read and what was written in the last day.</numerusform><numerusform>Replace the broad ACLs with %n narrower ones, for what groups read and what was written in the last day.</numerusform></translation></message>
+  <message numerus="yes"><source>Replace the broad ACLs with %n narrower one(s), for what groups read and for each topic that anyone wrote to in the last day.</source>
+    <translation><numerusform>Replace the broad ACLs with %n narrower one, for what groups read and for each topic that anyone wrote to in the last day.</numerusform><numerusform>Replace the broad ACLs with %n narrower ones, for what groups read and for each topic that anyone wrote to in the last day.</numerusform></translation></message>
   <message numerus="yes"><source>Spread %Ln partition(s) over the racks.</source>
     <translation><numerusform>Spread %Ln partition over the racks.</numerusform><numerusform>Spread %Ln partitions over the racks.</numerusform></translation></message>
   <message numerus="yes"><source>Stopping one controller would lose the quorum: it has only %n voter(s).</source>

@@ -6039,6 +6039,8 @@
     <translation>静态成员在会话超时前会一直保留其分区。</translation></message>
   <message><source>Abort the hanging transaction.</source>
     <translation>请中止悬挂的事务。</translation></message>
+  <message numerus="yes"><source>About %Ln message(s) were deleted before the group read them, and perhaps more earlier.</source>
+    <translation><numerusform>约 %Ln 条消息在该组读取之前已被删除，更早之前可能还有更多。</numerusform></translation></message>
   <message numerus="yes"><source>About %Ln message(s) were deleted before the group read them.</source>
     <translation><numerusform>约 %Ln 条消息在该组读取之前已被删除。</numerusform></translation></message>
   <message><source>Add a fifth consumer.</source>
@@ -6063,8 +6065,6 @@
     <translation>%2 的偏移量在 %1 回退了 %3。</translation></message>
   <message><source>At any moment</source>
     <translation>随时</translation></message>
-  <message numerus="yes"><source>At least %Ln message(s) were deleted before the group read them.</source>
-    <translation><numerusform>至少 %Ln 条消息在该组读取前已被删除。</numerusform></translation></message>
   <message><source>At the moment, messages arrive faster than the group reads them.</source>
     <translation>目前消息到达的速度快于该组的读取速度。</translation></message>
   <message><source>Broker %1 holds %2 of unread messages, and producers write %3 to it. The consumers commit too rarely for Samsa to measure their rate, which is typical of throttling.</source>
@@ -16779,8 +16779,8 @@
 </context>
 <context>
   <name>Review</name>
-  <message><source>%1 (%2) has had no message for %3 days, and %4.</source>
-    <translation>%1（%2）已有 %3 天没有新消息，且%4。</translation></message>
+  <message><source>%1 (%2) has no message dated in the last %3 days, and %4.</source>
+    <translation>%1（%2）没有时间戳在最近 %3 天内的消息，且%4。</translation></message>
   <message><source>%1 (in part)</source>
     <translation>%1（部分）</translation></message>
   <message><source>%1 This leaves out what you accepted: %2.</source>
@@ -16839,8 +16839,8 @@
     <translation><numerusform>其他 %Ln 个主题</numerusform></translation></message>
   <message numerus="yes"><source>%Ln topic(s)</source>
     <translation><numerusform>%Ln 个主题</numerusform></translation></message>
-  <message numerus="yes"><source>%Ln topic(s) (%1) have had no message for %2 days, and %3.</source>
-    <translation><numerusform>%Ln 个主题（%1）已有 %2 天没有新消息，且%3。</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln topic(s) (%1) have no message dated in the last %2 days, and %3.</source>
+    <translation><numerusform>%Ln 个主题（%1）没有时间戳在最近 %2 天内的消息，且%3。</numerusform></translation></message>
   <message numerus="yes"><source>%Ln topic(s) grow without limit.</source>
     <translation><numerusform>%Ln 个主题在无限制地增长。</numerusform></translation></message>
   <message numerus="yes"><source>%n ACL(s) can match no client, so nobody gains access.</source>
@@ -17051,8 +17051,6 @@
     <translation>最大分区</translation></message>
   <message><source>Last active</source>
     <translation>最后活动</translation></message>
-  <message><source>Last write</source>
-    <translation>最后写入</translation></message>
   <message><source>Leads</source>
     <translation>担任 Leader</translation></message>
   <message numerus="yes"><source>Let other replicas lead %Ln partition(s). No data is copied.</source>
@@ -17097,6 +17095,8 @@
     <translation>需要更多 Broker</translation></message>
   <message><source>Neither retention nor compaction removes any message.</source>
     <translation>保留策略和压实都不会移除任何消息。</translation></message>
+  <message><source>Newest timestamp</source>
+    <translation>最新时间戳</translation></message>
   <message><source>No other finding is severe.</source>
     <translation>没有其他严重风险项。</translation></message>
   <message><source>No risks were found in what could be checked.</source>
@@ -17155,8 +17155,8 @@
     <translation>已重新打开风险项 %1</translation></message>
   <message><source>Replace each denial with one that Kafka can match, as its reason says.</source>
     <translation>根据所列原因，将每条拒绝规则替换为 Kafka 能够匹配的规则。</translation></message>
-  <message numerus="yes"><source>Replace the broad ACLs with %n narrower one(s), for what groups read and what was written in the last day.</source>
-    <translation><numerusform>将过宽的 ACL 替换为 %n 条范围更小的 ACL，涵盖各组读取的内容和最近一天内写入的内容。</numerusform></translation></message>
+  <message numerus="yes"><source>Replace the broad ACLs with %n narrower one(s), for what groups read and for each topic that anyone wrote to in the last day.</source>
+    <translation><numerusform>将过宽的 ACL 替换为 %n 条范围更小的 ACL，涵盖各组读取的内容，以及最近一天内有任何人写入的每个主题。</numerusform></translation></message>
   <message><source>Replicas</source>
     <translation>副本</translation></message>
   <message><source>Reset offsets</source>

@@ -128,7 +128,7 @@ timeline::Trail pastEndsOf(const PartitionPast& partition, qint64 fromMs, qint64
     constexpr qsizetype kUnthinnedMax = 48;
     timeline::Trail ends;
     for (const auto& [timeMs, offset] : partition.provenEnds().points)
-        if (timeMs >= fromMs && timeMs <= toMs)
+        if (timeMs >= fromMs && timeMs <= toMs && !partition.isMisdatedAt(timeMs))
             ends.note(timeMs, offset);
     ends.thin(kUnthinnedMax);
     return ends;

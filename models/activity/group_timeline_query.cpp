@@ -6,6 +6,7 @@
 #include "models/activity/text.h"
 #include "models/inventory/change_finder.h"
 #include "models/inventory/group_changes.h"
+#include "models/problems/watched_problems.h"
 #include "models/session/observer.h"
 
 #include <QDateTime>
@@ -76,6 +77,23 @@ operations::Section pointsSection(const GroupPast& past, const std::array<PointS
             .plots = {{u"lag"_s, true}, {u"written"_s}, {u"read"_s}}};
 }
 
+/// A record is saved only when it changes, so an open one has lasted for as long as the group's line of writes has.
+/// What became of it is unknown if Samsa has stopped watching since.
+QList<problems::Problem> asLastWatched(QList<problems::Problem> recorded, const series::Pieces& written, qint64 nowMs) {
+    const qint64 watchedMs = written.isEmpty() ? 0 : written.last().endMs;
+    for (problems::Problem& problem : recorded) {
+        if (!problem.isOpen())
+            continue;
+        const bool isRecovering = problem.recoveringSinceMs > 0;
+        problem.seenMs = isRecovering ? problem.seenMs : std::max(problem.seenMs, watchedMs);
+        if (isRecovering || nowMs - problem.seenMs > problems::kJustStoppedMs) {
+            problem.endMs = problem.seenMs;
+            problem.endedEarlier = true;
+        }
+    }
+    return recorded;
+}
+
 /// Problems come from the records of the watching, unless the past tells more of them.
 operations::Section eventsSection(const GroupPast& past, QList<problems::Problem> watched,
                                   const QList<timeline::ClusterChange>& recorded) {
@@ -84,11 +102,6 @@ operations::Section eventsSection(const GroupPast& past, QList<problems::Problem
                    return problem.seenMs >= each.startMs && problem.startMs <= each.seenMs;
                });
     });
-    for (problems::Problem& problem : watched) // The window may have been closed since.
-        if (problem.isOpen()) {
-            problem.endMs = problem.seenMs;
-            problem.endedEarlier = true;
-        }
     PlainTable table{{{u"time"_s, Text::tr("Time")},
                       {.id = u"kind"_s, .title = Text::tr("Kind"), .shownAtFirst = false},
                       {u"summary"_s, Text::tr("What happened")},
@@ -161,10 +174,11 @@ Result<operations::Answer> groupTimeline(const operations::Arguments& arguments,
                               doubtNotes(Text::tr("What was written"), sources[1].openDoubts()) +
                               doubtNotes(Text::tr("What was read"), sources[2].openDoubts());
     addLastCommits(sources[2].past, past);
-    operations::Answer answer{
-        {pointsSection(past, sources),
-         eventsSection(past, reconstructor->readWatchedProblems(context.cluster().key),
-                       inventory::recordedChanges(context).value_or(QList<timeline::ClusterChange>()))}};
+    const auto recorded = asLastWatched(reconstructor->readWatchedProblems(context.cluster().key),
+                                        watched.value(keys[1]), QDateTime::currentMSecsSinceEpoch());
+    operations::Answer answer{{pointsSection(past, sources), eventsSection(past, recorded,
+                                                                           inventory::recordedChanges(context).value_or(
+                                                                               QList<timeline::ClusterChange>()))}};
     answer.sections.first().certainty = certainty;
     if (past.replayed.isEmpty() && !arguments.has(u"until"_s))
         if (const auto present = presentSection(context, past))

@@ -165,10 +165,7 @@ std::optional<qint64> PartitionPast::lagAt(qint64 timeMs) const {
     if (commit == nullptr || commit->offset < 0 || !dated)
         return std::nullopt;
     const qint64 end = dated->offset;
-    const bool isWitnessed = timeMs >= m_log->facts.readMs || past::witnessedEndAt(*m_log, m_partition, timeMs) >= end;
-    if (end > commit->offset && !isWitnessed &&
-        (dated->dating == past::Dating::Contradicted || isUndatedEnd(m_undated, end) ||
-         (dated->dating == past::Dating::Unconfirmed && readsWithoutWrites(timeMs))))
+    if (end > commit->offset && isMisdatedAt(timeMs))
         return std::nullopt;
     // A group cannot have read what was written much later. The timestamps are wrong, or the topic was recreated.
     const auto later = std::ranges::lower_bound(m_ends.points, timeMs + kClocksApartMs, {}, &Trail::Point::timeMs);
@@ -177,6 +174,14 @@ std::optional<qint64> PartitionPast::lagAt(qint64 timeMs) const {
         timeMs + kClocksApartMs < m_log->facts.readMs)
         return std::nullopt;
     return std::max<qint64>(0, end - commit->offset);
+}
+
+bool PartitionPast::isMisdatedAt(qint64 timeMs) const {
+    const auto dated = past::datedEndAt(*m_log, m_partition, timeMs);
+    if (!dated || timeMs >= m_log->facts.readMs || past::witnessedEndAt(*m_log, m_partition, timeMs) >= dated->offset)
+        return false;
+    return dated->dating == past::Dating::Contradicted || isUndatedEnd(m_undated, dated->offset) ||
+           (dated->dating == past::Dating::Unconfirmed && readsWithoutWrites(timeMs));
 }
 
 bool PartitionPast::readsWithoutWrites(qint64 timeMs) const {

@@ -24,7 +24,9 @@ public:
     [[nodiscard]] std::optional<qint64> lagAt(qint64 timeMs) const;
     /// How many messages of that lag may already have been deleted.
     [[nodiscard]] qint64 mayHaveExpiredAt(qint64 timeMs) const;
-    /// Whether that lag rests on timestamps that nothing confirms.
+    /// Whether the timestamps put messages before that time which probably came later.
+    [[nodiscard]] bool isMisdatedAt(qint64 timeMs) const;
+    /// Whether the lag rests on timestamps that nothing confirms.
     [[nodiscard]] bool isUnconfirmedAt(qint64 timeMs) const;
     /// The age of the oldest unread message. It is empty unless ends are known around that message's time, a step or
     /// a part of its age apart.

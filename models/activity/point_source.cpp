@@ -19,10 +19,18 @@ series::Pieces withoutBreaks(std::span<const series::Piece> pieces) {
     return watched;
 }
 
-/// A poll does not tell on which side of a boundary its messages came, but timestamps and commits do.
-bool differsByPolling(double watched, double reconstructed, qint64 stepMs) {
+/// A poll does not tell on which side of a boundary its messages came, but timestamps and commits do. A burst at a
+/// boundary shows as a difference that the neighbouring step makes up for.
+bool differsByPolling(const series::Pieces& watched, const series::Pieces& past, qint64 fromMs, qint64 toMs) {
     constexpr double kPollsMs = 4000, kChanceMessages = 2;
-    return std::abs(watched - reconstructed) <= kChanceMessages + watched * kPollsMs / static_cast<double>(stepMs);
+    const auto agreeIn = [&](qint64 startMs, qint64 endMs) {
+        const series::Total seen = series::totalOf(watched, startMs, endMs);
+        const series::Total read = series::totalOf(past, startMs, endMs);
+        const double tolerance = kChanceMessages + seen.amount * kPollsMs / static_cast<double>(endMs - startMs);
+        return seen.isExact && read.isExact && std::abs(seen.amount - read.amount) <= tolerance;
+    };
+    const qint64 stepMs = toMs - fromMs;
+    return agreeIn(fromMs, toMs) || agreeIn(fromMs - stepMs, toMs) || agreeIn(fromMs, toMs + stepMs);
 }
 
 /// A watched level is a mean, so the true one may lie anywhere between those of its neighbours.
@@ -41,7 +49,7 @@ PointValue PointSource::amountIn(qint64 fromMs, qint64 toMs) const {
     QString reason = doubt != past.doubts.end() && doubt->fromMs < toMs ? doubt->reason : QString();
     if (const series::Total seen = series::totalOf(watched, fromMs, toMs); seen.isExact) {
         const bool isSharper =
-            total.isExact && reason.isEmpty() && differsByPolling(seen.amount, total.amount, toMs - fromMs);
+            total.isExact && reason.isEmpty() && differsByPolling(watched, past.pieces, fromMs, toMs);
         return {std::llround(isSharper ? total.amount : seen.amount), Knowledge::Watched};
     }
 

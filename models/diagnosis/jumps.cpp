@@ -64,7 +64,8 @@ void countLoss(Finding& loss, const Finding& progress, qint64 lost, Certainty::K
     loss.figures = {{u"lost"_s, lost}, {u"isLowerBound"_s, certainty == Certainty::Kind::AtLeast}};
     if (certainty == Certainty::Kind::AtLeast)
         loss.sentence =
-            Text::tr("At least %Ln message(s) were deleted before the group read them.", nullptr, plural(lost));
+            Text::tr("About %Ln message(s) were deleted before the group read them, and perhaps more earlier.", nullptr,
+                     plural(lost));
     else if (certainty == Certainty::Kind::AtMost)
         loss.sentence =
             Text::tr("Up to %Ln message(s) were deleted before the group read them.", nullptr, plural(lost));

@@ -6,9 +6,6 @@
 namespace models::problems {
 namespace {
 
-/// A watcher saves its series twice a minute, and asks an idle cluster only rarely.
-constexpr qint64 kJustStoppedMs = 3 * 60'000LL;
-
 /// A record is saved only when it changes, so the series tell until when the cluster was watched.
 Result<qint64> readWatchedUntilMs(store::Connection& connection, const QString& cluster) {
     const auto rows = TRY(connection.query("SELECT max(end_ms) FROM (SELECT end_ms FROM journal WHERE cluster=? "

@@ -82,6 +82,15 @@ private slots:
         QCOMPARE(lagsUntil(30), u"? ? ? 0 0"_s);
     }
 
+    void aDiagnosisGetsNoEndsFromOldTimestamps() {
+        m_group->run(at(0), at(20), true, 3 * series::kDayMs);
+        m_group->offsets->nowMs = at(20);
+        past::Budget budget = past::Budget::ofGroup();
+        const auto past = m_reconstructor->readGroup({m_group->name, {at(0), at(20), kStepMs}}, budget);
+        const timeline::Trail ends = past->record.partitions.first().pastEnds;
+        QVERIFY(ends.isEmpty() || ends.firstMs() > at(19));
+    }
+
     void aDelayOfLessThanAStepLeavesEstimates() {
         m_group->run(at(0), at(20), true, 2 * series::kMinuteMs);
         QCOMPARE(countsUntil(20), u"~300 ~300 ~300 ~180"_s);

@@ -172,6 +172,15 @@ private slots:
         QCOMPARE(source.amountIn(0, 60'000).value, 120);
     }
 
+    void aGroupsPointsPutABurstOnTheSideOfItsCommit() {
+        using series::Source;
+        const activity::PointSource source{
+            .past = {{{0, 10'000, 0, Source::Reconstructed}, {10'000, 20'000, 438, Source::Reconstructed}}},
+            .watched = {{0, 6000, 0}, {6000, 14'000, 430}, {14'000, 20'000, 8}}};
+        QCOMPARE(source.amountIn(0, 10'000).value, 0);
+        QCOMPARE(source.amountIn(10'000, 20'000).value, 438);
+    }
+
     void aGroupsPointsShowNoLagThatWasSeenNotToBeThere() {
         const activity::PointSource source{.past = {},
                                            .watched = {series::Piece::ofLevel(0, 10'000, 4),

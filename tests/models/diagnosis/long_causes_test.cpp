@@ -383,7 +383,7 @@ const Plot kJumps[] = {
          for (int i = 0; i < 30; ++i)
              QVERIFY(s.watch(1).progress().cause != Cause::Harmless && s.last.readPerSecond < 1);
          staysTooSlowAndLosing(s, 600);
-         QVERIFY(s.last.headline().contains(u"At least"));
+         QVERIFY(s.last.headline().contains(u"perhaps more earlier"));
      }},
     {"retention has been overtaking it since before Samsa watched", "expired too-slow",
      [](Scene& s) {
@@ -391,7 +391,7 @@ const Plot kJumps[] = {
          s.prelude(610);
          s.watch(90);
          staysTooSlowAndLosing(s, 300);
-         QVERIFY(s.last.headline().contains(u"At least"));
+         QVERIFY(s.last.headline().contains(u"perhaps more earlier"));
      }},
     {"producers write more while retention overtakes it", "expired too-slow",
      [](Scene& s) {
