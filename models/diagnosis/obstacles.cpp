@@ -66,7 +66,17 @@ bool hasRecoveredFromFailures(const History& history) {
     return run.pauseMs >= kSilenceMinMs && last.joinedMs > run.fromMs - run.pauseMs && last.leftMs <= run.fromMs;
 }
 
-/// The members that replaced others and soon left again. A deployment replaces each member once.
+/// Whether the group had been calm before this departure, for far longer than between any two of the earlier ones.
+bool followsCalm(const QList<const Member*>& earlier, const Member& member) {
+    constexpr qint64 kCalmMinMs = 3 * 60'000LL, kAtOnceMs = 3000, kTimesLonger = 4;
+    qint64 longestMs = 0;
+    for (qsizetype i = 1; i < earlier.size(); ++i)
+        longestMs = std::max(longestMs, earlier[i]->leftMs - earlier[i - 1]->leftMs);
+    return longestMs > kAtOnceMs &&
+           member.leftMs - earlier.last()->leftMs > std::max(kCalmMinMs, kTimesLonger * longestMs);
+}
+
+/// The members that replaced others and soon left again, since the last calm. A deployment replaces each member once.
 QList<const Member*> shortLivedReplacements(const History& history) {
     constexpr qint64 kLifeMaxMs = 6 * 60'000; // Clients give up after five minutes without a poll.
     constexpr qint64 kLookBackMs = 20 * 60'000;
@@ -80,8 +90,11 @@ QList<const Member*> shortLivedReplacements(const History& history) {
         const bool isReplacement = std::ranges::any_of(history.departed, [&](const Member& earlier) {
             return earlier.leftMs <= member.joinedMs && member.joinedMs - earlier.leftMs < kLifeMaxMs;
         });
-        if (isReplacement)
-            found.append(&member);
+        if (!isReplacement)
+            continue;
+        if (followsCalm(found, member))
+            found.clear();
+        found.append(&member);
     }
     return found;
 }

@@ -43,6 +43,25 @@ private slots:
         QCOMPARE(titles.join(u", "), u"group stalled, group no longer stalled");
     }
 
+    void aSecondCrashLoopHasItsOwnStart() {
+        JudgedCluster cluster;
+        auto& reader = cluster.readers[m_name];
+        const auto crash = [&reader](int seconds) {
+            reader.speed = 0;
+            reader.member += seconds % 15 == 10 ? 1 : 0;
+        };
+        cluster.run(300);
+        cluster.run(240, crash);
+        ++reader.member;
+        reader.speed = 1000;
+        cluster.run(420);
+        QCOMPARE(cluster.records(), u"stalled a ended");
+        const qint64 againMs = cluster.nowMs;
+        cluster.run(240, crash);
+        QCOMPARE(cluster.records(), u"stalled a ended, stalled a");
+        QCOMPARE_GE(cluster.openProblem().startMs, againMs);
+    }
+
     void aStallBeforeTheFirstCommitMayBeARareCommit() {
         JudgedCluster cluster;
         auto& reader = cluster.readers[m_name] = {.written = 0, .speed = 0};
