@@ -767,6 +767,8 @@
     <translation>Etwa %1 Nachrichten in diesem Zeitraum.</translation></message>
   <message numerus="yes"><source>About %Ln message(s) expired unread</source>
     <translation><numerusform>Etwa %Ln Nachricht ungelesen verfallen</numerusform><numerusform>Etwa %Ln Nachrichten ungelesen verfallen</numerusform></translation></message>
+  <message numerus="yes"><source>About %Ln message(s) expired unread while Samsa watched</source>
+    <translation><numerusform>Etwa %Ln Nachricht ist ungelesen verfallen, während Samsa beobachtet hat</numerusform><numerusform>Etwa %Ln Nachrichten sind ungelesen verfallen, während Samsa beobachtet hat</numerusform></translation></message>
   <message><source>About one message in this period.</source>
     <translation>Etwa eine Nachricht in diesem Zeitraum.</translation></message>
   <message><source>All %1 members were replaced</source>
@@ -13688,6 +13690,8 @@
     <translation>Ein Datenträger von Broker %1 ist fast voll.</translation></message>
   <message><source>A disk of broker %1 was nearly full.</source>
     <translation>Ein Datenträger von Broker %1 war fast voll.</translation></message>
+  <message numerus="yes"><source>About %Ln message(s) expired before group %1 read them, and perhaps more while Samsa was not watching.</source>
+    <translation><numerusform>Etwa %Ln Nachricht ist verfallen, bevor Gruppe %1 sie gelesen hat, und womöglich weitere, während Samsa nicht beobachtet hat.</numerusform><numerusform>Etwa %Ln Nachrichten sind verfallen, bevor Gruppe %1 sie gelesen hat, und womöglich weitere, während Samsa nicht beobachtet hat.</numerusform></translation></message>
   <message numerus="yes"><source>About %Ln message(s) expired before group %1 read them.</source>
     <translation><numerusform>Etwa %Ln Nachricht ist verfallen, bevor Gruppe %1 sie gelesen hat.</numerusform><numerusform>Etwa %Ln Nachrichten sind verfallen, bevor Gruppe %1 sie gelesen hat.</numerusform></translation></message>
   <message><source>Backup</source>

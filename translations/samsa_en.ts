@@ -50,6 +50,8 @@
     <translation><numerusform>About %1 message</numerusform><numerusform>About %1 messages</numerusform></translation></message>
   <message numerus="yes"><source>About %Ln message(s) expired unread</source>
     <translation><numerusform>About %Ln message expired unread</numerusform><numerusform>About %Ln messages expired unread</numerusform></translation></message>
+  <message numerus="yes"><source>About %Ln message(s) expired unread while Samsa watched</source>
+    <translation><numerusform>About %Ln message expired unread while Samsa watched</numerusform><numerusform>About %Ln messages expired unread while Samsa watched</numerusform></translation></message>
   <message numerus="yes"><source>At least %1 message(s)</source>
     <translation><numerusform>At least %1 message</numerusform><numerusform>At least %1 messages</numerusform></translation></message>
   <message numerus="yes"><source>At least %Ln member(s) joined and left again.</source>
@@ -657,6 +659,8 @@
     <translation><numerusform>%Ln partition was under min ISR.</numerusform><numerusform>%Ln partitions were under min ISR.</numerusform></translation></message>
   <message numerus="yes"><source>%Ln partition(s) were under-replicated.</source>
     <translation><numerusform>%Ln partition was under-replicated.</numerusform><numerusform>%Ln partitions were under-replicated.</numerusform></translation></message>
+  <message numerus="yes"><source>About %Ln message(s) expired before group %1 read them, and perhaps more while Samsa was not watching.</source>
+    <translation><numerusform>About %Ln message expired before group %1 read it, and perhaps more while Samsa was not watching.</numerusform><numerusform>About %Ln messages expired before group %1 read them, and perhaps more while Samsa was not watching.</numerusform></translation></message>
   <message numerus="yes"><source>About %Ln message(s) expired before group %1 read them.</source>
     <translation><numerusform>About %Ln message expired before group %1 read it.</numerusform><numerusform>About %Ln messages expired before group %1 read them.</numerusform></translation></message>
   <message numerus="yes"><source>Group %1 is %2 message(s) behind.</source>

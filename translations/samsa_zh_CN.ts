@@ -767,6 +767,8 @@
     <translation>此时间段内约有 %1 条消息。</translation></message>
   <message numerus="yes"><source>About %Ln message(s) expired unread</source>
     <translation><numerusform>约 %Ln 条消息未读即过期</numerusform></translation></message>
+  <message numerus="yes"><source>About %Ln message(s) expired unread while Samsa watched</source>
+    <translation><numerusform>Samsa 观察期间约 %Ln 条消息未读即过期</numerusform></translation></message>
   <message><source>About one message in this period.</source>
     <translation>此时间段内约有 1 条消息。</translation></message>
   <message><source>All %1 members were replaced</source>
@@ -13688,6 +13690,8 @@
     <translation>Broker %1 的一个磁盘将满。</translation></message>
   <message><source>A disk of broker %1 was nearly full.</source>
     <translation>Broker %1 的一个磁盘曾接近写满。</translation></message>
+  <message numerus="yes"><source>About %Ln message(s) expired before group %1 read them, and perhaps more while Samsa was not watching.</source>
+    <translation><numerusform>约 %Ln 条消息在组 %1 读取之前已过期，Samsa 未观察期间可能还有更多。</numerusform></translation></message>
   <message numerus="yes"><source>About %Ln message(s) expired before group %1 read them.</source>
     <translation><numerusform>约 %Ln 条消息在组 %1 读取前过期。</numerusform></translation></message>
   <message><source>Backup</source>

@@ -47,6 +47,11 @@ std::optional<GroupEvent> changeBefore(const QList<GroupEvent>& events, qint64 s
     for (const GroupEvent& event : events) {
         if (!event.isChange() || event.changeId != 0 || event.beganEarlier || event.untilMs < sinceMs - kJustBeforeMs)
             continue;
+        const bool isEarlierLoop = event.kind == GroupEvent::Kind::MembersChanged && !event.isReplacement &&
+                                   event.untilMs - event.timeMs > kNoticedLateMs &&
+                                   sinceMs - event.untilMs > kNoticedLateMs;
+        if (isEarlierLoop)
+            continue;
         const bool isLate = !found && event.kind == GroupEvent::Kind::MembersChanged;
         if (event.timeMs <= sinceMs + (isLate ? kNoticedLateMs : 0))
             found = event;

@@ -290,11 +290,24 @@ private:
         return separateSteps(parts);
     }
 
+    /// A short wait for a commit goes with that commit. Only a long one shows that nothing was read.
+    [[nodiscard]] series::Pieces withoutDoubtfulSteps(const series::Pieces& pieces) const {
+        series::Pieces kept;
+        bool followsDoubtfulWait = false;
+        for (const Piece& piece : pieces) {
+            const bool isPause = piece.amount == 0 && piece.endMs - piece.startMs >= kCommitPauseMinMs;
+            const bool isDropped = !isPause && (followsDoubtfulWait || isDoubtful(piece.startMs, piece.endMs));
+            followsDoubtfulWait = isDropped && piece.amount == 0;
+            if (!isDropped)
+                kept.append(piece);
+        }
+        return kept;
+    }
+
     /// The line ends at the last commit, as a watched one does, so the time after that has no doubt.
-    [[nodiscard]] Reconstruction readSeries(series::Pieces pieces) const {
+    [[nodiscard]] Reconstruction readSeries(const series::Pieces& replayed) const {
         const past::Period& period = m_past.period;
-        pieces.removeIf(
-            [this](const Piece& piece) { return piece.amount > 0 && isDoubtful(piece.startMs, piece.endMs); });
+        const series::Pieces pieces = withoutDoubtfulSteps(replayed);
         Reconstruction series;
         qint64 untilMs = period.fromMs;
         const auto noteHoleBefore = [&](qint64 timeMs) {

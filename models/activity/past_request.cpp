@@ -487,9 +487,14 @@ QList<GroupEvent> PastRequest::events(const QString& group, qint64 fromMs, qint6
     const auto& session = m_private->session;
     if (!session)
         return {};
-    const Found found = m_private->found.value(group);
+    Found found = m_private->found.value(group);
     const timeline::GroupRecord* record = session->timeline()->groupOf(group);
     QList<GroupEvent> changes = record != nullptr ? changesOf(*record) : QList<GroupEvent>();
+    // A crash loop may have gone on since it was replayed.
+    for (GroupEvent& replayed : found.changes)
+        for (const GroupEvent& event : std::as_const(changes))
+            if (event.kind == replayed.kind && event.timeMs == replayed.timeMs && event.untilMs > replayed.untilMs)
+                replayed = event;
     changes.removeIf([&found](const GroupEvent& event) { return found.covers(event.timeMs); });
     if (record != nullptr)
         changes += changesOf(inventory::scopeOf(*record), *session->changes());

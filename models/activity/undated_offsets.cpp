@@ -133,8 +133,9 @@ OffsetRanges undatedOffsets(const PartitionEvidence& evidence) {
     const qint64 readTo =
         pauses.isEmpty() || pauses.last().hasEnded ? std::numeric_limits<qint64>::max() : pauses.last().offset;
     const past::Arrivals arrivals = evidence.log.partitions.value(evidence.partition).arrivals;
+    // A single resent message matters only in a pause. Elsewhere it would hide how promptly the group commits.
     for (const past::Arrivals::Doubt& doubt : arrivals.doubts)
-        if (doubt.dating == past::Dating::Contradicted && doubt.from < readTo)
+        if (doubt.dating == past::Dating::Contradicted && doubt.from < readTo && doubt.to - doubt.from > 1)
             ranges.append({doubt.from, std::min(doubt.to, readTo)});
     // Messages that Samsa saw arrive were not there before, whatever their timestamps say.
     const Trail::Point seen = seenEndAfter(evidence, evidence.span.toMs);

@@ -195,6 +195,8 @@ bool LossJudge::count(const Hearing& hearing, const QString& group, const sessio
         return false;
     seen.cause = nameOf(Cause::Expired);
     seen.isSevere = true;
+    if (open != nullptr && open->seenMs < hearing.timeline.resumedMs)
+        seen.details.insert(QStringLiteral("spansBreak"), {});
     seen.beganEarlier = record != nullptr && vanished.isEmpty() && seen.startMs - record->resumedMs < kFirstLookMs &&
                         (record->jumps.isEmpty() || record->jumps.last().timeMs < record->resumedMs);
     // Whoever muted an abandoned group does not want to hear of each segment that it misses.

@@ -139,10 +139,15 @@ QString ofStopped(const Problem& problem) {
     return ProblemText::tr("Group %1 was not reading, and messages may have expired unread.").arg(problem.subject);
 }
 
+/// The detail "spansBreak" says that the loss went on across a break in the watching.
 QString ofExpired(const Problem& problem) {
-    QString loss =
-        ProblemText::tr("About %Ln message(s) expired before group %1 read them.", nullptr, amountPlural(problem))
-            .arg(problem.subject);
+    QString loss = (problem.details.contains(QStringLiteral("spansBreak"))
+                        ? ProblemText::tr("About %Ln message(s) expired before group %1 read them, and perhaps more "
+                                          "while Samsa was not watching.",
+                                          nullptr, amountPlural(problem))
+                        : ProblemText::tr("About %Ln message(s) expired before group %1 read them.", nullptr,
+                                          amountPlural(problem)))
+                       .arg(problem.subject);
     // The record stays open between two deletions, and for a while after the last.
     if (problem.recoveringSinceMs == 0)
         return loss;

@@ -33,6 +33,7 @@ QString storedProblem(const Problem& problem, qint64 kindChangedMs) {
                            {u"reconstructed"_s, problem.isReconstructed},
                            {u"mutedUntilMs"_s, problem.mutedUntilMs},
                            {u"amount"_s, problem.amount},
+                           {u"spansBreak"_s, problem.details.contains(u"spansBreak"_s)},
                            {u"partitions"_s, partitions},
                            {u"lostUpTo"_s, lostUpTo},
                            {u"overLimitSinceMs"_s, overLimit}};
@@ -58,6 +59,8 @@ std::optional<Problem> restoredProblem(qint64 id, qint64 endMs, const QString& s
                     .isReconstructed = data[u"reconstructed"].toBool(),
                     .mutedUntilMs = data[u"mutedUntilMs"].toInteger(),
                     .amount = data[u"amount"].toDouble()};
+    if (data[u"spansBreak"].toBool())
+        problem.details.insert(u"spansBreak"_s, {});
     for (const QJsonArray partitions = data[u"partitions"].toArray(); const auto& partition : partitions)
         problem.partitions.append({partition[0].toString(), partition[1].toInt()});
     for (const QJsonArray lostUpTo = data[u"lostUpTo"].toArray(); const auto& loss : lostUpTo)

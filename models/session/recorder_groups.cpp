@@ -116,8 +116,10 @@ qint64 commitPatienceMs(const GroupRecord& record) {
 
 /// The commit that ends a stall stands only for the time since the consumer went on, so the line of reading stays at
 /// zero until then. Call this before that commit is noted. Returns false if nothing tells when the consumer went on.
-bool extendStall(const GroupRecord& record, timeline::Progress& progress, const GroupPartition& seen, qint64 beforeMs) {
-    constexpr qint64 kStallMinMs = 45'000;
+bool extendStall(const GroupRecord& record, timeline::Progress& progress, const GroupPartition& seen,
+                 const Presence& presence) {
+    constexpr qint64 kStallMinMs = 45'000, kPromptMs = 15'000;
+    const qint64 beforeMs = presence.beforeMs;
     timeline::Trail& reading = progress.reading;
     const qint64 waitedMs = beforeMs - std::max(progress.commits.stillSinceMs(), progress.clearMs);
     if (waitedMs < kStallMinMs || reading.isEmpty() || reading.lastMs() >= beforeMs ||
@@ -128,7 +130,9 @@ bool extendStall(const GroupRecord& record, timeline::Progress& progress, const 
         const qint64 apartMs = commitsApartMs(record);
         if (apartMs == 0 && progress.ownerSinceMs < reading.lastMs())
             return false;
-        wentOnMs = std::min(beforeMs, apartMs > 0 ? record.nowMs - apartMs : progress.ownerSinceMs);
+        // A replay has the commit's own time, which is nearer to the truth than a guess of a few seconds.
+        if (!presence.seesEveryMember || apartMs == 0 || apartMs > kPromptMs)
+            wentOnMs = std::min(beforeMs, apartMs > 0 ? record.nowMs - apartMs : progress.ownerSinceMs);
     }
     if (wentOnMs > reading.lastMs())
         reading.note(wentOnMs, reading.last());
@@ -426,7 +430,7 @@ void Recorder::noteCommit(GroupRecord& record, timeline::Progress& progress, con
         const qint64 deleted = step.markers + step.expired;
         jump(Jump::Kind::Expired, from + step.markers, step.expired);
         jump(Jump::Kind::Skip, from + deleted, step.skipped);
-        if (step.read > 0 && !extendStall(record, progress, seen, visit.beforeMs))
+        if (step.read > 0 && !extendStall(record, progress, seen, visit))
             visit.isReadingKnown = false;
         if (step.skipped > 0 || step.mayHoldExpired || (deleted > 0 && step.read == 0))
             commits = {};
@@ -528,10 +532,16 @@ void Recorder::countReading(GroupRecord& record, const Visit& visit) {
     if (toMs <= fromMs)
         return;
     record.readUntilMs = toMs;
-    addPieces(m_timeline.readKey(record.group), all, fromMs, toMs);
-    if (byTopic.size() > 1)
-        for (const auto& [topic, terms] : byTopic.asKeyValueRange())
-            addPieces(m_timeline.readKey(record.group, topic), terms, fromMs, toMs);
+    // In a replay, the previous reading may be the last moment of a stall, and no piece may reach across that.
+    const qint64 cutMs = visit.seesEveryMember ? std::clamp(visit.beforeMs, fromMs, toMs) : fromMs;
+    for (const auto& [startMs, endMs] : {std::pair(fromMs, cutMs), std::pair(cutMs, toMs)}) {
+        if (startMs == endMs)
+            continue;
+        addPieces(m_timeline.readKey(record.group), all, startMs, endMs);
+        if (byTopic.size() > 1)
+            for (const auto& [topic, terms] : byTopic.asKeyValueRange())
+                addPieces(m_timeline.readKey(record.group, topic), terms, startMs, endMs);
+    }
 }
 
 void Recorder::takePast(const GroupRecord& past) {

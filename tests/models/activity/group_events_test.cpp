@@ -105,6 +105,19 @@ private slots:
         QVERIFY(models::activity::headlineOf(diagnosis, {}).text.startsWith(u"The oldest unread message is 2 h old."));
     }
 
+    void anEarlierCrashLoopIsNotNamedBeforeTheNext() {
+        GroupState group;
+        for (int life = 0; life < 16; ++life)
+            addMember(group, u"first-%1"_s.arg(life), 1 + life * 15, 10 + life * 15);
+        addMember(group, u"healthy"_s, 245, 670);
+        for (int life = 0; life < 8; ++life)
+            addMember(group, u"second-%1"_s.arg(life), 675 + life * 15, 685 + life * 15);
+        models::diagnosis::Diagnosis diagnosis{.takenMs = kStartMs + 800'000};
+        diagnosis.findings = {{.cause = models::diagnosis::Cause::Stuck, .sinceMs = kStartMs + 660'000}};
+        const auto before = models::activity::headlineOf(diagnosis, models::activity::changesOf(group)).before;
+        QCOMPARE(before.value().timeMs, kStartMs + 670'000);
+    }
+
     void whatWasNoticedAfterABreakHasNoTime() {
         GroupState group{.resumedMs = kStartMs};
         group.jumps = {{Jump::Kind::Reset, kStartMs, {u"orders"_s, 0}, 90, 10},

@@ -106,7 +106,8 @@ private slots:
         for (const auto& problem : past.problems)
             QVERIFY2(problem.cause == u"too-slow" && problem.beganEarlier, qPrintable(problem.cause));
         for (const series::Piece& piece : piecesOf(past, series::Quantity::ReadPerSecond))
-            QCOMPARE_LE(piece.value(), 0.7);
+            QVERIFY2(piece.value() <= 0.7 && (piece.value() >= 0.3 || piece.endMs <= at(1)),
+                     qPrintable(u"%1 at %2"_s.arg(piece.value()).arg(piece.startMs - at(0))));
         const timeline::Progress progress = past.record.partitions.value(0);
         QVERIFY(!progress.pastEnds.isEmpty());
         for (const auto& [timeMs, offset] : progress.pastEnds.points)
@@ -132,6 +133,16 @@ private slots:
         QCOMPARE_LE(std::abs(found.first().startMs - at(10)), 10'000);
         QCOMPARE(found.first().endMs, at(12.5) + 5000);
         QCOMPARE(sentenceOf(found.first()), u"Group orders was not reading, and messages may have expired unread."_s);
+    }
+
+    void aCatchUpCountsAtItsCommit() {
+        m_group->run(at(0), at(5));
+        m_group->run(at(5), at(10), false);
+        m_group->commit(at(10) + 2000, m_group->log().timestamps.size());
+        m_group->run(at(10), at(15));
+        const series::Pieces read = piecesOf(pastUntil(at(15)), series::Quantity::ReadPerSecond);
+        QCOMPARE(series::totalOf(read, at(6), at(10)).amount, 0.0);
+        QCOMPARE_GE(series::totalOf(read, at(10), at(11)).amount, 300.0);
     }
 
     void aJobIsNotSaidToKeepRestarting() {

@@ -62,6 +62,24 @@ private slots:
         QCOMPARE_GE(cluster.openProblem().startMs, againMs);
     }
 
+    void aLossAcrossABreakIsNotCalledWhole() {
+        JudgedCluster cluster;
+        auto& reader = cluster.readers[m_name];
+        const auto overtake = [&reader](int seconds) {
+            reader.speed = 2;
+            reader.begin = seconds % 60 == 55 ? reader.committed + 300 : reader.begin;
+        };
+        const auto sentence = [&] {
+            return sentenceOf(*cluster.session.problems()->find(Problem::Kind::Expired, m_name));
+        };
+        cluster.run(300);
+        cluster.run(300, overtake);
+        QVERIFY2(!sentence().contains(u"perhaps more"), qPrintable(sentence()));
+        cluster.sleep(600);
+        cluster.run(180, overtake);
+        QVERIFY2(sentence().contains(u"perhaps more"), qPrintable(sentence()));
+    }
+
     void aStallBeforeTheFirstCommitMayBeARareCommit() {
         JudgedCluster cluster;
         auto& reader = cluster.readers[m_name] = {.written = 0, .speed = 0};

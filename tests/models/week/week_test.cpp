@@ -522,8 +522,9 @@ class WeekTest : public QObject {
 private slots:
     void samsaNeverContradictsTheModel_data() {
         QTest::addColumn<int>("seed");
-        // A break cuts the hourly job's run, a slowdown looks like a wave, and so does the end of a stop.
-        QList<int> seeds{1003, 1013, 2044};
+        // A break cuts the hourly job's run, a slowdown looks like a wave, and so does the end of a stop. A
+        // resend comes just before a quiet group's stall.
+        QList<int> seeds{1003, 1013, 2044, 9061};
         if (qEnvironmentVariableIsSet("SAMSA_SEEDS")) {
             seeds.resize(qEnvironmentVariableIntValue("SAMSA_SEEDS"));
             std::iota(seeds.begin(), seeds.end(), std::max(1, qEnvironmentVariableIntValue("SAMSA_FIRST_SEED")));
