@@ -339,6 +339,14 @@ Figure lagFigureOf(const History& history, const Partitions& partitions) {
                    : Figure{-1, Certainty::unknown(history.lag.certainty.reason)};
 }
 
+/// A partition's ends may be known for less time than its commits, as when its timestamps do not date its messages.
+double knownWriteRate(const Partitions& partitions, qint64 fromMs, qint64 toMs) {
+    double rate = 0;
+    for (const auto* each : partitions)
+        rate += writeRate({each}, std::max(fromMs, each->log.ends.firstMs()), toMs);
+    return rate;
+}
+
 /// Each member's rate is taken between two of its commits. One that is silent for longer than it should be reads
 /// nothing.
 void measureGroup(const Examination& examination, const QList<Reader>& readers, Diagnosis& diagnosis) {
@@ -351,7 +359,7 @@ void measureGroup(const Examination& examination, const QList<Reader>& readers, 
     const qint64 fromMs = std::max(watchedFromMs(history), history.nowMs - (isSlow ? kOfSlowTopicsMs : kRecentMs));
     if (history.nowMs - fromMs < 3000 || history.lag.certainty.kind >= Certainty::Kind::Stale)
         return;
-    diagnosis.writtenPerSecond = writeRate(all, fromMs, history.nowMs);
+    diagnosis.writtenPerSecond = knownWriteRate(all, fromMs, history.nowMs);
     double read = 0;
     for (const auto& reader : readers) {
         const Partitions own = examination.reported(reader.partitions);

@@ -1,4 +1,5 @@
 // Each planted problem gives one record, and healthy groups and topics give none.
+#include "models/diagnosis/diagnose.h"
 #include "models/diagnosis/group_status.h"
 #include "models/diagnosis/judge.h"
 #include "tests/models/diagnosis/judged_cluster.h"
@@ -60,6 +61,20 @@ private slots:
         cluster.run(240, crash);
         QCOMPARE(cluster.records(), u"stalled a ended, stalled a");
         QCOMPARE_GE(cluster.openProblem().startMs, againMs);
+    }
+
+    void theWriteRateCountsOnlyTheTimeOfKnownEnds() {
+        constexpr qint64 kNowMs = JudgedCluster::kStartMs;
+        models::diagnosis::History history;
+        history.fromMs = history.resumedMs = kNowMs - 600'000;
+        history.nowMs = kNowMs;
+        history.lag = {0, {}};
+        auto& partition = history.partitions.emplaceBack();
+        partition.hasCommit = true;
+        partition.lag = 0;
+        partition.commits.points = {{history.fromMs, 0}, {kNowMs, 300}};
+        partition.log.ends.points = {{kNowMs - 10'000, 295}, {kNowMs, 300}};
+        QCOMPARE(models::diagnosis::diagnose(history).writtenPerSecond, 0.5);
     }
 
     void aLossAcrossABreakIsNotCalledWhole() {
