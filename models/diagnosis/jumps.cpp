@@ -152,9 +152,10 @@ void addRecordedLoss(Diagnosis& diagnosis, const problems::Problem& loss) {
     const auto lost = static_cast<qint64>(loss.amount);
     if (diagnosis.cause() == Cause::Expired) { // The record remembers more jumps than the timeline does.
         Finding& found = diagnosis.findings.first();
-        const bool isLowerBound = loss.beganEarlier || found.figures.value(u"isLowerBound").toBool();
-        if (lost > found.figures.value(u"lost").toInteger())
-            countLoss(found, diagnosis.progress(), lost,
+        const bool spansBreak = loss.details.contains(u"spansBreak"_s);
+        const bool isLowerBound = loss.beganEarlier || spansBreak || found.figures.value(u"isLowerBound").toBool();
+        if (const qint64 counted = found.figures.value(u"lost").toInteger(); lost > counted || spansBreak)
+            countLoss(found, diagnosis.progress(), std::max(lost, counted),
                       isLowerBound ? Certainty::Kind::AtLeast : Certainty::Kind::Exact);
         return;
     }

@@ -93,6 +93,9 @@ private slots:
         cluster.sleep(600);
         cluster.run(180, overtake);
         QVERIFY2(sentence().contains(u"perhaps more"), qPrintable(sentence()));
+        models::diagnosis::Diagnosis found{.findings = {{.cause = models::diagnosis::Cause::Expired}, {}}};
+        addRecordedLoss(found, *cluster.session.problems()->find(Problem::Kind::Expired, m_name));
+        QVERIFY2(found.first().sentence.contains(u"perhaps more"), qPrintable(found.first().sentence));
     }
 
     void aStallBeforeTheFirstCommitMayBeARareCommit() {
