@@ -319,9 +319,7 @@ private:
         // A consumer that returns just before a deletion may read some of it first, between two polls.
         planted.lostMost = static_cast<qint64>(group.speed) * kPollMaxMs / 1000;
         for (auto loss = group.losses.upperBound(fromMs); loss != group.losses.end(); ++loss) {
-            // The first poll after a break only starts the measuring, so the step that follows it tells no speed.
-            const bool isHidden =
-                keptReading && overlaps(m_figures.disturbed, {pollsAround(loss.key()).fromMs, loss.key() + 1});
+            const bool isHidden = keptReading && overlaps(m_figures.disturbed, {loss.key() - 1, loss.key() + 1});
             planted.lostLeast += isHidden || loss.key() > span.toMs || !m_watcher ? 0 : *loss;
             planted.lostMost += *loss;
         }
