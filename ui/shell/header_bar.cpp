@@ -85,8 +85,7 @@ private:
     HeaderSubTab m_tab;
 };
 
-HeaderBar::HeaderBar(QWidget* parent)
-    : QWidget(parent) {
+HeaderBar::HeaderBar(QWidget* parent) : QWidget(parent) {
     setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     auto* layout = new QHBoxLayout(this);
     layout->setContentsMargins(theme::kPad, 0, theme::kPageGap, 1);
@@ -395,15 +394,11 @@ void HeaderBar::fit() {
         if (i < m_pillCount && !shown)
             dropped.append(m_pills[i]->text());
     }
-    m_title->setToolTip(
-        dropped.isEmpty() ? QString()
-                          : QStringLiteral("<span>%1</span>").arg(dropped.join(QStringLiteral("; ")).toHtmlEscaped()));
+    m_title->setToolTip(dropped.isEmpty() ? QString() : QStringLiteral("<span>%1</span>").arg(dropped.join(QStringLiteral("; ")).toHtmlEscaped()));
     m_title->setAccessibleDescription(dropped.join(QStringLiteral("; ")));
 }
 
-void HeaderBar::resizeEvent(QResizeEvent*) {
-    fit();
-}
+void HeaderBar::resizeEvent(QResizeEvent*) { fit(); }
 
 void HeaderBar::changeEvent(QEvent* event) {
     QWidget::changeEvent(event);
