@@ -17145,7 +17145,7 @@
     <translation>Pro Tag</translation></message>
   <message><source>Rack</source>
     <translation>Rack</translation></message>
-  <message><source>Raise the replicas of %1 to %2, and lower min.insync.replicas so that writes go on.</source>
+  <message><source>Raise the replicas of %1 to %2, and lower min.insync.replicas so that writes continue.</source>
     <translation>Erhöhen Sie die Replikate von %1 auf %2 und senken Sie min.insync.replicas, damit weiter geschrieben werden kann.</translation></message>
   <message><source>Raise the replicas of %1 to %2.</source>
     <translation>Erhöhen Sie die Zahl der Replikate von %1 auf %2.</translation></message>

@@ -17145,7 +17145,7 @@
     <translation>每天</translation></message>
   <message><source>Rack</source>
     <translation>机架</translation></message>
-  <message><source>Raise the replicas of %1 to %2, and lower min.insync.replicas so that writes go on.</source>
+  <message><source>Raise the replicas of %1 to %2, and lower min.insync.replicas so that writes continue.</source>
     <translation>将 %1 的副本数提高到 %2，并调低 min.insync.replicas 以便继续写入。</translation></message>
   <message><source>Raise the replicas of %1 to %2.</source>
     <translation>将 %1 的副本数增至 %2。</translation></message>

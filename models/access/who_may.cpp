@@ -98,7 +98,8 @@ QStringList namesAskedAbout(const Evaluator& evaluator, const Question& question
         return {asked};
     QStringList names = existing;
     const QString glob = asked.contains(u'*') ? asked : QString(asked + u'*');
-    const QString ending = glob.sliced(glob.indexOf(u'*')).replace(u'*', kStandIn); // Any prefix can go on with it.
+    // A prefix followed by the pattern's ending is a name that both of them may cover.
+    const QString ending = glob.sliced(glob.indexOf(u'*')).replace(u'*', kStandIn);
     for (const auto& rule : evaluator.rules())
         if (rule.resource == question.resource && !rule.name.contains(u'*'))
             names.append(rule.pattern == client::AclPattern::Prefixed ? QString(rule.name + ending) : rule.name);

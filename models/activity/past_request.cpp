@@ -490,7 +490,7 @@ QList<GroupEvent> PastRequest::events(const QString& group, qint64 fromMs, qint6
     Found found = m_private->found.value(group);
     const timeline::GroupRecord* record = session->timeline()->groupOf(group);
     QList<GroupEvent> changes = record != nullptr ? changesOf(*record) : QList<GroupEvent>();
-    // A crash loop may have gone on since it was replayed.
+    // A crash loop may have continued since it was replayed.
     for (GroupEvent& replayed : found.changes)
         for (const GroupEvent& event : std::as_const(changes))
             if (event.kind == replayed.kind && event.timeMs == replayed.timeMs && event.untilMs > replayed.untilMs)

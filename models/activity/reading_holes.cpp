@@ -17,7 +17,7 @@ QSet<series::SeriesKey> readKeysOf(const timeline::Timeline& timeline, const QSt
     return keys;
 }
 
-/// A replayed line ends at its last commit, so the replay goes on beyond the hole, as far as `watchedUntilMs`.
+/// A replayed line ends at its last commit, so the replay extends past the hole, up to `watchedUntilMs`.
 Result<GroupPast> replayAround(PastJob& job, const QString& group, const series::Piece& hole, qint64 watchedUntilMs) {
     constexpr int kSteps = 12;
     const qint64 toMs = std::min(hole.endMs + kLeadInMs, watchedUntilMs);

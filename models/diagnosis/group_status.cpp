@@ -37,7 +37,7 @@ GroupStatus untroubledStatus(const session::Group& group, const Diagnosis& diagn
     return {cause == Cause::None ? u"keeping-up"_s : nameOf(cause), causeText(cause), Level::Fine};
 }
 
-/// A diagnosis goes on telling of a loss when the group has long caught up.
+/// A diagnosis still reports a loss long after the group has caught up.
 Cause presentCauseOf(const Diagnosis& diagnosis) {
     const bool keepsUp = diagnosis.findings.size() > 1 && diagnosis.progress().cause == Cause::None;
     return keepsUp ? Cause::None : diagnosis.cause();

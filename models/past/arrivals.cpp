@@ -276,7 +276,7 @@ QList<qint64> datingTimes(const TopicLog& log, int partition, const GroupLog& re
     const QList<Commit> commits = reader.spans.last().commits.value({log.topic, partition});
     if (commits.size() < 2 || commits.last().timeMs <= newestMs + kClockSkewMs)
         return {};
-    // Round times stay the same while the producer goes on.
+    // The times are rounded, so that later calls can reuse their lookups.
     const qint64 roundMs = series::roundedDown(newestMs - kFollowedApartMs, series::kMinuteMs);
     return {roundMs - 2 * series::kMinuteMs, roundMs - series::kMinuteMs, roundMs};
 }

@@ -106,8 +106,9 @@ Fix fixByAddingReplicas(const Facts& facts, const ReplicatedTopics& topics) {
     if (moving.isEmpty())
         return {Text::tr("Add replicas once every partition has a leader and none is moving.")};
     const QString sentence =
-        all.isEmpty() ? Text::tr("Raise the replicas of %1 to %2.")
-                      : Text::tr("Raise the replicas of %1 to %2, and lower min.insync.replicas so that writes go on.");
+        all.isEmpty()
+            ? Text::tr("Raise the replicas of %1 to %2.")
+            : Text::tr("Raise the replicas of %1 to %2, and lower min.insync.replicas so that writes continue.");
     for (const auto& [factor, names] : byFactor.asKeyValueRange())
         all.append(maintenance::MovePartitions{maintenance::MovePartitions::Goal::ReplicationFactor, factor, names,
                                                maintenance::kUsualThrottle});
