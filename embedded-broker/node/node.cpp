@@ -16,10 +16,18 @@ namespace {
 
 constexpr Duration kLeaveMax = seconds(1);
 constexpr Duration kResignMax = milliseconds(200);
-constexpr Duration kTakeOverMax = seconds(2);
-constexpr Duration kTakeOverCheckInterval = milliseconds(2);
+constexpr Duration kSettleMax = seconds(2);
+constexpr Duration kSettleCheckInterval = milliseconds(2);
 constexpr Duration kFilledCheckInterval = milliseconds(200);
 constexpr std::uint64_t kFilledKeyOfPool = 0x6669'6c6c'6564'0000;
+
+bool isInSyncEverywhere(NodeId self, const metadata::MetadataImage& image) {
+    for (const auto& [name, topic] : image.topics())
+        for (const auto& partition : topic->partitions)
+            if (partition->hasReplica(self) && !partition->inIsr(self))
+                return false;
+    return true;
+}
 
 } // namespace
 
@@ -106,7 +114,7 @@ void Node::Impl::startBroker() {
                 const auto* self = m_context->image->broker(m_config.nodeId);
                 return self != nullptr && self->epoch >= m_lifecycle->epoch() && !self->fenced;
             },
-            seconds(60), [this](bool) { signalReadyOnceLeading(m_seams.scheduler.now() + kTakeOverMax); });
+            seconds(60), [this](bool) { signalReadyOnceSettled(m_seams.scheduler.now() + kSettleMax); });
     });
     registerWhenLoaded(-1);
 }
@@ -176,12 +184,13 @@ void Node::Impl::forgetInPool(Result<void> (*forget)(const BrokerConfig&, Disk&)
         [] {});
 }
 
-void Node::Impl::signalReadyOnceLeading(Instant latest) {
-    if (!m_replicas->takingOver() || m_seams.scheduler.now() >= latest)
+void Node::Impl::signalReadyOnceSettled(Instant latest) {
+    const bool isSettled = !m_replicas->takingOver() && isInSyncEverywhere(m_config.nodeId, *m_context->image);
+    if (isSettled || m_seams.scheduler.now() >= latest)
         return signalReady();
-    m_seams.scheduler.after(kTakeOverCheckInterval, [this, latest, alive = m_alive] {
+    m_seams.scheduler.after(kSettleCheckInterval, [this, latest, alive = m_alive] {
         if (*alive)
-            signalReadyOnceLeading(latest);
+            signalReadyOnceSettled(latest);
     });
 }
 

@@ -76,8 +76,8 @@ private:
     /// must know that it may not vote.
     void watchFilling();
     void forgetInPool(Result<void> (*forget)(const BrokerConfig&, Disk&));
-    /// Whoever waits for this node expects its partitions to be served.
-    void signalReadyOnceLeading(Instant latest);
+    /// Whoever waits for this node expects its partitions to be served, and its replicas to be in sync.
+    void signalReadyOnceSettled(Instant latest);
     void signalReady();
 
     // --- facts

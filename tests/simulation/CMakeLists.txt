@@ -7,6 +7,7 @@ add_library(test_simulated_cluster STATIC ../support/simulation/sim_cluster.cpp 
 target_link_libraries(test_simulated_cluster PUBLIC broker_node test_disks PRIVATE project_warnings)
 samsa_test(operator_simulation_test LABEL simulation SLOW TIMEOUT 600
   SOURCES traffic_simulation_test.cpp flipped_bit_simulation_test.cpp older_disk_simulation_test.cpp
+    restart_simulation_test.cpp
   LIBS test_simulated_cluster
   APART traffic_simulation_test.cpp)
 
