@@ -8,6 +8,8 @@ namespace {
 
 /// A consumer that reads steadily never commits more than this many times its largest recent step.
 constexpr qint64 kStepsPlausible = 2;
+/// A step that is this many times as fast as another is a spurt.
+constexpr double kSpurt = 1.4;
 
 double speedOf(const timeline::Trail::Point& from, const timeline::Trail::Point& to) {
     return static_cast<double>(to.offset - from.offset) /
@@ -127,14 +129,13 @@ std::optional<Step> explainPassedStart(const timeline::Progress& before, const G
     const bool wasPurged = seen.partition.topic.endsWith(u"-repartition") || seen.committed == seen.begin;
     const bool wasFarBehind = steps.largest > 0 && before.lag > plausible;
     if (wasReading && mayHaveRead(before.commits, steps, {nowMs, seen.committed})) {
-        // A spurt just as messages were deleted may be a small loss, so it tells nothing about the reading.
-        constexpr double kSpurt = 1.4;
+        // A spurt just as messages were deleted may be a small loss.
         const bool isSpurt = speedOf(before.commits.points.last(), {nowMs, seen.committed}) > kSpurt * steps.fastest;
-        return isSpurt && wasFarBehind && !wasPurged ? std::optional(Step()) : std::nullopt;
+        return isSpurt && wasFarBehind && !wasPurged ? std::optional(Step{.awaitsNext = true}) : std::nullopt;
     }
     // Without the size of its commits, reading and expiry look alike.
     if (before.deletedUnread == 0 && !wasPurged && steps.largest == 0)
-        return Step{.mayHoldExpired = isNearLogStart(seen)};
+        return Step{.mayHoldExpired = isNearLogStart(seen), .awaitsNext = true};
     if (before.deletedUnread == 0 && (wasPurged || !wasFarBehind))
         return std::nullopt;
 
@@ -244,6 +245,20 @@ Step explainStep(const timeline::Progress& before, const GroupPartition& seen, C
     case Committer::Unknown:
         break;
     }
+    return {};
+}
+
+Step explainByNextStep(const OpenStep& open, const timeline::Progress& before, const GroupPartition& seen,
+                       qint64 nowMs) {
+    const qint64 length = open.to.offset - open.from.offset;
+    const qint64 plausible = kStepsPlausible * (seen.committed - open.to.offset);
+    const double nextSpeed = speedOf(before.commits.points.last(), {nowMs, seen.committed});
+    if (length <= plausible && speedOf(open.from, open.to) <= kSpurt * nextSpeed)
+        return {.read = length};
+    // A consumer that is far behind reads as fast as it can, and one that was overtaken continues at the start.
+    const qint64 rest = open.to.offset - open.logStart;
+    if (open.mayHoldExpired && seen.lag > plausible && rest <= plausible && length - rest > plausible)
+        return {.expired = length - rest, .read = rest};
     return {};
 }
 

@@ -45,11 +45,23 @@ struct Step {
     qint64 skipped = 0;
     qint64 read = 0;
     bool mayHoldExpired = false; ///< What is left over may have been deleted unread, so it tells no speed.
+    bool awaitsNext = false;     ///< It passed the start of the log, and the next step may tell how.
 };
 /// `before` is the group's progress up to the previous reading. Samsa has watched it without a break since
 /// `resumedMs`, which may be now.
 Step explainStep(const timeline::Progress& before, const GroupPartition& seen, Committer committer, qint64 resumedMs,
                  qint64 nowMs);
+
+/// A step that awaits the next one. Its two points are the readings around it.
+struct OpenStep {
+    timeline::Trail::Point from, to;
+    qint64 logStart = 0;
+    bool mayHoldExpired = false;
+};
+/// Explains `open` by the size and speed of the step that has followed it. `before` is the progress up to the previous
+/// reading.
+Step explainByNextStep(const OpenStep& open, const timeline::Progress& before, const GroupPartition& seen,
+                       qint64 nowMs);
 
 /// How far a share group has got: the end less its lag and what it has lost.
 qint64 finishedUpTo(const GroupPartition& seen);

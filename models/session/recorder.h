@@ -2,6 +2,7 @@
 // The only writer of a cluster's timeline. It also derives the series that charts show from it, so that both tell the
 // same story. It has no clock and sends nothing.
 
+#include "models/session/commit_step.h"
 #include "models/session/snapshots.h"
 #include "models/session/sparse_backlogs.h"
 #include "models/timeline/timeline.h"
@@ -83,6 +84,9 @@ private:
     void notePartitions(timeline::GroupRecord& record, const Group& group, Visit& visit);
     void noteCommit(timeline::GroupRecord& record, timeline::Progress& progress, const GroupPartition& seen,
                     Visit& visit);
+    /// Explains the partition's open step, if it has one and the next has come, or gives up on it.
+    void closeOpenStep(timeline::GroupRecord& record, timeline::Progress& progress, const GroupPartition& seen,
+                       Visit& visit);
     /// Notes where a partition that is new to the group ended before the group had it.
     void noteOldEnd(const QString& group, const GroupPartition& seen, const Visit& visit);
     /// Returns how many offsets were read.
@@ -96,6 +100,8 @@ private:
     SparseBacklogs m_sparseBacklogs;
     /// By group, for the partitions in which it has not committed yet.
     QHash<QString, QMap<client::TopicPartition, qint64>> m_oldEnds;
+    /// By group. The line of reading waits for them.
+    QHash<QString, QMap<client::TopicPartition, OpenStep>> m_openSteps;
     Recording m_recording;
     bool m_awaitsPast = false;
     bool m_seesEveryMember = false;

@@ -334,6 +334,7 @@ void Recorder::notePartitions(GroupRecord& record, const Group& group, Visit& vi
         if (progress.ownerSinceMs == 0)
             noteOldEnd(record.group, seen, visit);
         if (isSeen) {
+            closeOpenStep(record, progress, seen, visit);
             noteCommit(record, progress, seen, visit);
         } else {
             progress.lag = -1;
@@ -382,6 +383,29 @@ qint64 Recorder::noteFirstCommit(const QString& group, const timeline::Progress&
     return 0;
 }
 
+void Recorder::closeOpenStep(GroupRecord& record, timeline::Progress& progress, const GroupPartition& seen,
+                             Visit& visit) {
+    const auto ofGroup = m_openSteps.find(record.group);
+    if (ofGroup == m_openSteps.end() || !ofGroup->contains(seen.partition))
+        return;
+    const OpenStep open = ofGroup->value(seen.partition);
+    // The clock may have gone back since, which moves the trail but not the step.
+    const bool isLatest = !visit.isAfterBreak && progress.commits.stillSinceMs() == open.to.timeMs;
+    if (isLatest && seen.committed == open.to.offset && visit.nowMs - open.to.timeMs <= commitPatienceMs(record))
+        return;
+    ofGroup->remove(seen.partition);
+    const bool hasNext = isLatest && seen.committed > open.to.offset && seen.begin <= open.to.offset;
+    const Step step = hasNext ? explainByNextStep(open, progress, seen, visit.nowMs) : Step();
+    if (step.expired > 0)
+        appendBounded(record.jumps,
+                      {Jump::Kind::Expired, open.to.timeMs, seen.partition, open.from.offset, open.logStart},
+                      kJumpsMax);
+    if (step.expired + step.read == 0)
+        visit.isReadingKnown = false;
+    else
+        progress.reading.note(open.to.timeMs, progress.reading.last() + step.read);
+}
+
 void Recorder::noteCommit(GroupRecord& record, timeline::Progress& progress, const GroupPartition& seen, Visit& visit) {
     constexpr qint64 kResetsApartMs = 2 * 60'000;
     const qint64 nowMs = visit.nowMs;
@@ -425,8 +449,12 @@ void Recorder::noteCommit(GroupRecord& record, timeline::Progress& progress, con
         visit.hasAdvanced = visit.hasAdvanced || reached > from;
         leaveOut(commits, expired);
     } else if (hasCommit && seen.committed > from) {
-        const Step step =
-            explainStep(progress, seen, committerOf(record, progress, seen, visit), record.resumedMs, nowMs);
+        const Committer committer = committerOf(record, progress, seen, visit);
+        const Step step = explainStep(progress, seen, committer, record.resumedMs, nowMs);
+        const bool isOpen = step.awaitsNext && committer == Committer::Consumer;
+        if (isOpen)
+            m_openSteps[record.group][seen.partition] = {
+                commits.points.last(), {nowMs, seen.committed}, seen.begin, step.mayHoldExpired};
         const qint64 deleted = step.markers + step.expired;
         jump(Jump::Kind::Expired, from + step.markers, step.expired);
         jump(Jump::Kind::Skip, from + deleted, step.skipped);
@@ -437,7 +465,8 @@ void Recorder::noteCommit(GroupRecord& record, timeline::Progress& progress, con
         else
             leaveOut(commits, deleted);
         read = step.read;
-        visit.isReadingKnown = visit.isReadingKnown && from + deleted + step.skipped + read == seen.committed;
+        if (!isOpen && from + deleted + step.skipped + read != seen.committed)
+            visit.isReadingKnown = false;
         visit.hasAdvanced = true;
         progress.hasEpoch = progress.hasEpoch && step.read == 0;
     }
@@ -507,6 +536,12 @@ void Recorder::countReading(GroupRecord& record, const Visit& visit) {
             progress.reading = {};
         record.readUntilMs = visit.nowMs;
     }
+    const auto openSteps = m_openSteps.value(record.group);
+    const auto hasOpenStep = [&openSteps](const timeline::Progress& each) {
+        return openSteps.contains(each.partition);
+    };
+    if (!openSteps.isEmpty() && std::ranges::any_of(std::as_const(record.partitions), hasOpenStep))
+        return;
     // A commit stands for the reading since the one before, so the series can grow only as far as every partition has
     // committed, has had nothing to read, or has been silent for too long.
     const qint64 patienceMs = commitPatienceMs(record);
@@ -562,6 +597,7 @@ void Recorder::forgetGoneGroups(const GroupsSnapshot& groups) {
         if (isGone) {
             m_sparseBacklogs.forget(it.key());
             m_oldEnds.remove(it.key());
+            m_openSteps.remove(it.key());
         }
         return isGone;
     });

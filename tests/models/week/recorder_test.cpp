@@ -433,6 +433,52 @@ private slots:
         QVERIFY(rig.peak(Quantity::ReadPerSecond) <= 20);
     }
 
+    void theNextStepTellsWhetherTheFirstOneWasALoss_data() {
+        QTest::addColumn<int>("speed");
+        QTest::addColumn<int>("lost");
+        QTest::newRow("a slow consumer has jumped") << 10 << 520;
+        QTest::newRow("a fast consumer has read") << 110 << 0;
+    }
+    void theNextStepTellsWhetherTheFirstOneWasALoss() {
+        QFETCH(const int, speed);
+        QFETCH(const int, lost);
+        Rig rig;
+        rig.end = 50'000;
+        rig.poll();
+        rig.run(4, 0);
+        rig.begin = 520;
+        rig.committed = 550;
+        rig.run(1, 0);
+        rig.run(60, speed);
+        QCOMPARE(rig.jumps(), (lost > 0 ? Jumps{{Jump::Kind::Expired, lost}} : Jumps()));
+        QCOMPARE(rig.total(Quantity::ReadPerSecond), 60 * speed);
+    }
+
+    void aSpurtPastTheStartIsReadingOnlyIfItLasts_data() {
+        QTest::addColumn<int>("nextSpeed");
+        QTest::addColumn<bool>("isExact");
+        QTest::newRow("it stays fast") << 15 << true;
+        QTest::newRow("it is slow again") << 10 << false;
+        QTest::newRow("it stops") << 0 << false;
+    }
+    void aSpurtPastTheStartIsReadingOnlyIfItLasts() {
+        QFETCH(const int, nextSpeed);
+        QFETCH(const bool, isExact);
+        Rig rig;
+        rig.poll();
+        rig.run(100, 10);
+        const qint64 spurtMs = rig.nowMs;
+        rig.run(4, 0);
+        rig.begin = rig.committed + 40;
+        rig.committed += 75;
+        rig.run(1, 0);
+        rig.run(120, nextSpeed);
+        const auto total = series::totalOf(rig.pieces(Quantity::ReadPerSecond), spurtMs - 60'000, spurtMs + 60'000);
+        QCOMPARE(total.isExact, isExact);
+        QVERIFY(rig.pieces(Quantity::ReadPerSecond).last().endMs > spurtMs + 60'000);
+        QCOMPARE(rig.jumps(), Jumps());
+    }
+
     void aJumpCountsAlthoughRetentionHasMovedOnSince() {
         Rig rig;
         rig.poll();
