@@ -68,6 +68,8 @@ bool AccessFacts::isWide(const AclRule& rule) const {
     const bool isForAllTopics = rule.resource == AclResource::Topic && access::isWildcard(rule);
     const bool isTooMuch =
         (isForAllTopics && allowsAnyOf(rule, {Read, Write, Delete, Alter, AlterConfigs})) ||
+        // Delete alone is not reported, because Aiven and OVHcloud give it to every reader.
+        (rule.resource == AclResource::Group && access::isWildcard(rule) && rule.operation == All) ||
         (rule.resource == AclResource::Cluster && allowsAnyOf(rule, {Alter, AlterConfigs, Delete})) ||
         (isForAnyone && rule.resource != AclResource::TransactionalId &&
          allowsAnyOf(rule, {Write, Delete, Alter, AlterConfigs, ClusterAction}));

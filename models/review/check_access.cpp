@@ -107,21 +107,30 @@ Result<Checked> findAclsWithoutUser(const Facts& facts) {
     return checked;
 }
 
-/// A prefix is for topics to come, and so is a name for which an ACL grants Create. Groups come and go by themselves.
+/// Whether the ACL shows that its topics are yet to come. All on an exact name is what a deleted topic leaves behind.
+bool expectsTopics(const AclRule& rule) {
+    return rule.resource == AclResource::Topic && !access::isWildcard(rule) &&
+           (rule.operation == client::AclOperation::Create ||
+            (rule.operation == client::AclOperation::All && rule.pattern == client::AclPattern::Prefixed));
+}
+
+/// Groups come and go by themselves, so their ACLs are left alone.
 QList<AclRule> aclsOfMissingTopics(const Facts& facts, const AccessFacts& acls) {
     QList<AclRule> rules = ordinaryAcls(acls);
-    QSet<QString> expected;
+    QList<AclRule> creations;
+    std::ranges::copy_if(std::as_const(rules), std::back_inserter(creations), expectsTopics);
+    QStringList expected;
     for (const auto& topic : facts.metadata.topics)
-        expected.insert(topic.name);
-    for (const auto& rule : std::as_const(rules))
-        if (rule.resource == AclResource::Topic && rule.operation == client::AclOperation::Create)
-            expected.insert(rule.name);
+        expected.append(topic.name);
+    std::ranges::transform(creations, std::back_inserter(expected), &AclRule::name);
+    expected.sort();
+    const access::Evaluator toCome(creations);
     const bool knowsUsers = facts.users && facts.groups && whyUsersCannotTell(facts).isEmpty();
     const auto reported = knowsUsers ? principalsWithoutLogin(facts, acls) : QSet<QString>();
     rules.removeIf([&](const AclRule& rule) {
-        return rule.resource != AclResource::Topic || rule.pattern != client::AclPattern::Literal ||
-               hasWildcards(rule.name) || expected.contains(rule.name) || isInternalTopic(rule.name) ||
-               reported.contains(rule.principal);
+        return rule.resource != AclResource::Topic || hasWildcards(rule.name) || isInternalTopic(rule.name) ||
+               reported.contains(rule.principal) || !access::namesCoveredBy(rule, expected, 1).isEmpty() ||
+               (rule.pattern == client::AclPattern::Prefixed && !toCome.nothingWritten(AclResource::Topic, rule.name));
     });
     return rules;
 }
@@ -138,13 +147,14 @@ Result<Checked> findAclsWithoutTopic(const Facts& facts) {
     if (!facts.topicVisibility.isExact())
         return fail(ErrorCode::NotAuthorized, {}, facts.topicVisibility.reason);
     Finding finding;
-    std::ranges::transform(rules, std::back_inserter(finding.subjects), &AclRule::name);
+    for (const auto& rule : rules)
+        finding.subjects.append(rule.pattern == client::AclPattern::Prefixed ? QString(rule.name + u'*') : rule.name);
     finding.subjects.removeDuplicates();
     finding.subjects.sort();
     finding.sentence =
         finding.subjects.size() == 1
-            ? Text::tr("The topic %1 has ACLs, but does not exist.").arg(finding.subjects.first())
-            : Text::tr("%n topic(s) have ACLs, but do not exist.", nullptr, static_cast<int>(finding.subjects.size()));
+            ? Text::tr("%1 has ACLs, but matches no topic.").arg(finding.subjects.first())
+            : Text::tr("%n name(s) have ACLs, but match no topic.", nullptr, static_cast<int>(finding.subjects.size()));
     finding.evidence = {Text::tr("A new topic with such a name would be open to these principals."), aclTable(rules)};
     finding.fix = deletionOfAcls(rules);
     const auto mayCreateTopic = [&acls](const AclRule& rule) {

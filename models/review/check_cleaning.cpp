@@ -130,8 +130,7 @@ Finding obstacleFinding(const CleaningObstacle& obstacle, const QList<CompactedT
 
 QList<Finding> obstacleFindings(QList<CompactedTopic> open) {
     // Retention bounds the first kind, and the settings of the second belong to another program.
-    open.removeIf(
-        [](const CompactedTopic& topic) { return topic.cleanup.hasRetentionLimit() || isInternalTopic(topic.name); });
+    open.removeIf([](const CompactedTopic& topic) { return topic.hasRetention() || isInternalTopic(topic.name); });
     const auto obstacles = cleaningObstacles();
     QList<Finding> findings;
     for (const auto& obstacle : obstacles) {

@@ -18,14 +18,14 @@ bool mayPileUp(const StoredTopic& topic) {
     return !topic.isManaged && !topic.isTiered && !topic.cleanup.compact;
 }
 
-Fix limitingFix(const QString& sentence, const QList<SizeLimit>& limits) {
+Fix limitingFix(const Facts& facts, const QString& sentence, const QList<SizeLimit>& limits) {
     QList<operations::Change> changes;
     for (const auto& limit : limits)
         changes.append(limit.change());
     const operations::Harm harm{
         operations::HarmKind::DataLoss,
         Text::tr("Once a partition reaches its limit, retention deletes messages that are kept now.")};
-    return {sentence, Text::tr("Limit the size"), changes::makeHarmfulBatch(changes, harm), limitsTable(limits)};
+    return {sentence, Text::tr("Limit the size"), changes::makeHarmfulBatch(changes, harm), limitsTable(facts, limits)};
 }
 
 /// A fix, with the volumes and the growth that it leaves.
@@ -66,31 +66,45 @@ std::optional<DiskRemedy> remedyByMoving(const Facts& facts, const QList<Volume>
     return remedy;
 }
 
-/// Keeps the growing topics at their size, or at down to half of it if their segments leave no room for more. Returns
-/// nothing if the first disk would fill about as soon.
-std::optional<DiskRemedy> remedyByLimiting(const Facts& facts, const QList<StoredTopic>& topics,
-                                           const QList<Volume>& volumes, Growths growths, const FillingDisks& filling) {
+QString limitingSentence(const Facts& facts, const QList<SizeLimit>& limits) {
+    const auto& shortest =
+        *std::ranges::min_element(limits, {}, [&facts](const SizeLimit& limit) { return limit.historyMs(facts); });
+    const QString history = format::duration(shortest.historyMs(facts));
+    if (limits.size() == 1)
+        return Text::tr("Limit the size of %1. About %2 of messages will remain.").arg(shortest.topic->name, history);
+    return Text::tr("Limit the size of %Ln topic(s). %1 will keep the least, about %2 of messages.", nullptr,
+                    static_cast<int>(limits.size()))
+        .arg(shortest.topic->name, history);
+}
+
+/// Keeps the growing topics at their size, or at down to half of it if their segments leave no room for more. If that
+/// does not help, the error is a sentence that says why.
+std::expected<DiskRemedy, QString> remedyByLimiting(const Facts& facts, const QList<StoredTopic>& topics,
+                                                    const QList<Volume>& volumes, Growths growths,
+                                                    const FillingDisks& filling) {
     constexpr double kFreeShare = 0.75; // The rest is for other topics, and for the time until retention runs.
     QList<LimitRange> ranges;
     for (const auto& topic : topics)
         if (filling.topics.contains(topic.name) && mayPileUp(topic) && topic.hasSize())
             ranges.append({&topic, topic.largestPartitionBytes / 2, topic.largestPartitionBytes});
+    if (ranges.isEmpty())
+        return std::unexpected(
+            Text::tr("Samsa does not choose the size limit of a compacted, tiered or internal topic, "
+                     "or of one whose size is unknown."));
     auto limits = limitsThatFit(facts, ranges, kFreeShare, [&growths](const client::TopicPartition& partition) {
         return growths.value(partition).gainAfter(2 * kForecastDays);
     });
+    if (limits.isEmpty())
+        return std::unexpected(Text::tr("Retention deletes only whole segments, so the disk would fill even if the "
+                                        "topics were limited to half their size."));
     limits.removeIf([](const SizeLimit& limit) { return limit.change().changes.isEmpty(); });
     for (const auto& limit : std::as_const(limits))
         for (const auto& [partition, log] : limit.topic->logs)
             growths[partition].gainMax = std::min(growths[partition].gainMax, limit.gainMax(log));
     if (limits.isEmpty() ||
         daysUntilFull(filling.volumes.first(), growths).value_or(2 * kForecastDays) < 2 * filling.days)
-        return std::nullopt;
-    const QString sentence = limits.size() == 1
-                                 ? Text::tr("Limit the size of %1, so that new messages push out the oldest.")
-                                       .arg(limits.first().topic->name)
-                                 : Text::tr("Limit the size of %Ln topic(s), so that new messages push out the oldest.",
-                                            nullptr, static_cast<int>(limits.size()));
-    return DiskRemedy{limitingFix(sentence, limits), volumes, growths};
+        return std::unexpected(Text::tr("With the size limits that Samsa can set, the disk would fill about as soon."));
+    return DiskRemedy{limitingFix(facts, limitingSentence(facts, limits), limits), volumes, growths};
 }
 
 PlainTable growthColumns(const QString& title) {
@@ -187,10 +201,11 @@ Result<Checked> checkFillingDisks(const Facts& facts) {
                       expectedShares(first, growths, facts.nowMs, filling.days),
                       {},
                       facts.nowMs + std::llround(filling.days * kStorageDayMs)};
-    auto remedy = remedyByMoving(facts, volumes, growths);
-    if (!remedy)
-        remedy = remedyByLimiting(facts, topics, volumes, growths, filling);
-    if (remedy) {
+    const auto moving = remedyByMoving(facts, volumes, growths);
+    const auto remedy = moving ? *moving : remedyByLimiting(facts, topics, volumes, growths, filling);
+    if (!remedy) {
+        finding.fix.sentence += u' ' + remedy.error();
+    } else {
         finding.fix = remedy->fix;
         const auto fixed = std::ranges::find_if(remedy->volumes, [&first](const Volume& volume) {
             return volume.brokers == first.brokers && volume.path == first.path;
@@ -202,11 +217,7 @@ Result<Checked> checkFillingDisks(const Facts& facts) {
 }
 
 bool keepsEverything(const StoredTopic& topic) {
-    constexpr qint64 kForEverMs = kStorageDayMs * 365 * 50;
-    const auto& cleanup = topic.cleanup;
-    if (!mayPileUp(topic))
-        return false;
-    return !cleanup.hasRetentionLimit() || (cleanup.retentionBytes < 0 && cleanup.retentionMs >= kForEverMs);
+    return mayPileUp(topic) && !topic.hasRetention();
 }
 
 /// A few messages a week, as in a log of rare decisions, will never fill a disk.
@@ -263,7 +274,7 @@ Fix limitAboveTheirSize(const Facts& facts, const QList<StoredTopic>& growing) {
     if (limits.isEmpty())
         return {Text::tr("Enlarge the disks, or choose a retention that deletes messages. The disks have no room for "
                          "a limit above the present size.")};
-    return limitingFix(Text::tr("Limit the size of each partition. Nothing is deleted now."), limits);
+    return limitingFix(facts, Text::tr("Limit the size of each partition. Nothing is deleted now."), limits);
 }
 
 /// The caller adds the sentence and the headline.

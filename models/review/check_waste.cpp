@@ -18,11 +18,9 @@ bool mayRest(const StoredTopic& topic) {
     return topic.isManaged || topic.cleanup.compact || isNamedForDeadLetters(topic.name);
 }
 
-topics::DeleteTopic deletionWhileIdle(const StoredTopic& topic) {
-    qint64 ends = 0;
-    for (const auto& [partition, log] : topic.logs)
-        ends += log.end;
-    return {topic.name, ends};
+/// Retention deletes such messages within minutes, so they have probably only just arrived.
+bool holdsOnlyExpired(const StoredTopic& topic, qint64 nowMs) {
+    return deletesByAge(topic.cleanup) && nowMs - topic.lastWriteMs.value > topic.cleanup.retentionMs;
 }
 
 Fix idleTopicsFix(const QList<operations::Change>& deletions) {
@@ -69,7 +67,7 @@ Result<Checked> checkIdleTopics(const Facts& facts) {
             std::ranges::any_of(topic.logs, [](const auto& each) { return each.second.end > each.second.start; });
         if (hasMessages && topic.lastWriteMs.value < 0)
             checked.completeness = Certainty::atLeast(topic.lastWriteMs.certainty.reason);
-        if (!topic.isIdle(facts.nowMs))
+        if (!topic.isIdle(facts.nowMs) || holdsOnlyExpired(topic, facts.nowMs))
             continue;
         const qint64 ageMs = facts.nowMs - topic.lastWriteMs.value;
         finding.subjects.append(topic.name);
@@ -77,7 +75,7 @@ Result<Checked> checkIdleTopics(const Facts& facts) {
                                             {{topic.name},
                                              {format::age(ageMs), static_cast<double>(ageMs)},
                                              bytesCell(facts.directories ? topic.bytes : -1)}});
-        deletions.append(deletionWhileIdle(topic));
+        deletions.append(topics::DeleteTopic{topic.name, topic.ends()});
         bytes += topic.bytes;
         newestMs = std::max(newestMs, topic.lastWriteMs.value);
     }

@@ -1,7 +1,8 @@
-// ACLs that allow more than a client needs. The fix replaces them with ACLs for what clients may be using: Kafka does
-// not say who reads or writes, so that is whatever the principal could be doing.
+// ACLs that allow more than a client needs. Kafka does not say who reads or writes, so the fix grants Read only for the
+// groups that the principal's own ACLs name, and never Write. It waits until every other client has an ACL.
 #include "models/access/alter_acls.h"
 #include "models/base/names.h"
+#include "models/changes/cluster_reads.h"
 #include "models/review/access_facts.h"
 #include "models/review/text.h"
 
@@ -33,47 +34,73 @@ QStringList topicsBeingWritten(const Facts& facts) {
     return topics;
 }
 
+struct Replacement {
+    std::set<AclRule> rules = {};
+    QStringList unclaimed = {}; ///< The topics and groups whose clients may have nothing but the broad ACLs.
+};
+
 /// Works out what has to stay allowed when wide ACLs go.
 class Narrowing {
 public:
     Narrowing(const Facts& facts, const AccessFacts& acls, const QList<AclRule>& narrowRules)
         : m_acls(acls)
         , m_narrow(narrowRules, acls.evaluator().settings())
-        , m_written(topicsBeingWritten(facts)) {
+        , m_written(topicsBeingWritten(facts))
+        , m_withoutWriter(m_written) {
+        m_withoutWriter.removeIf([this](const QString& topic) { return hasWriter(topic); });
         for (const auto& work : acls.work(true))
-            for (const auto& principal : access::principalsFor(acls.evaluator(), work)) {
-                m_read[principal].insert({AclResource::Group, work.group});
-                for (const auto& topic : work.topics)
-                    m_read[principal].insert({AclResource::Topic, topic});
-            }
+            noteReaders(work);
     }
 
-    /// `wide` are the broad ACLs of one principal. It returns nothing if no short list can replace them.
-    [[nodiscard]] std::optional<QList<AclRule>> replacementsOf(const QList<AclRule>& wide) const {
-        std::set<AclRule> kept;
+    /// `wide` are the broad ACLs of one principal.
+    [[nodiscard]] Replacement replacementOf(const QList<AclRule>& wide) const {
+        Replacement replacement;
         for (const auto& rule : wide) {
-            keepHarmlessOperations(rule, kept);
+            keepHarmlessOperations(rule, replacement.rules);
             if (access::includes(rule, AclOperation::Read) && m_acls.isWide(with(rule, AclOperation::Read)))
-                keepReads(rule, kept);
-            if (access::includes(rule, AclOperation::Write) && rule.resource == AclResource::Topic &&
-                !keepWrites(rule, kept))
-                return std::nullopt;
+                keepReads(rule, replacement);
+            if (access::includes(rule, AclOperation::Write) && rule.resource == AclResource::Topic)
+                replacement.unclaimed +=
+                    access::namesCoveredBy(rule, rule.principal == access::kAnyUser ? m_written : m_withoutWriter);
         }
-        return kept.size() > kReplacementsMax ? std::nullopt : std::optional(QList<AclRule>(kept.begin(), kept.end()));
+        replacement.unclaimed.removeDuplicates();
+        return replacement;
     }
 
 private:
+    /// What a principal may be reading.
+    struct Reading {
+        access::GroupWork work;
+        bool isOwn = false; ///< Whether one of its ACLs names the group.
+    };
+
     static AclRule with(AclRule rule, AclOperation operation) {
         rule.operation = operation;
         return rule;
     }
 
-    void keep(const AclRule& wide, const QString& principal, const QString& name, AclOperation operation,
-              std::set<AclRule>& kept) const {
-        const access::Question question{principal, wide.host, wide.resource, name};
-        const auto decision = m_narrow.decide(question, operation);
-        if (decision.rule < 0) // An ACL that stays neither allows nor denies it.
-            kept.insert({wide.resource, name, client::AclPattern::Literal, principal, wide.host, operation});
+    [[nodiscard]] bool hasWriter(const QString& topic) const {
+        return std::ranges::any_of(m_narrow.relevantRules({{}, {}, AclResource::Topic, topic}), [this](int place) {
+            const AclRule& rule = m_narrow.rules()[place];
+            return rule.permission == client::AclPermission::Allow && !access::isWildcard(rule) &&
+                   access::includes(rule, AclOperation::Write);
+        });
+    }
+
+    void noteReaders(const access::GroupWork& work) {
+        const auto& all = m_acls.evaluator();
+        const QStringList possible = access::principalsFor(all, work);
+        QStringList owners = possible;
+        owners.removeIf([&](const QString& principal) {
+            const int place =
+                all.decide({principal, work.host, AclResource::Group, work.group}, AclOperation::Read).rule;
+            return place < 0 || all.rules()[place].principal != principal || access::isWildcard(all.rules()[place]);
+        });
+        const auto isAdministrator = [this](const QString& principal) { return m_acls.isAdministrator(principal); };
+        if (owners.isEmpty() && !std::ranges::all_of(access::principalsFor(m_narrow, work), isAdministrator))
+            return; // The ACLs that stay let some client do this work.
+        for (const auto& principal : owners.isEmpty() ? possible : owners)
+            m_readings[principal].append({work, !owners.isEmpty()});
     }
 
     void keepHarmlessOperations(const AclRule& rule, std::set<AclRule>& kept) const {
@@ -84,29 +111,32 @@ private:
                 kept.insert(with(rule, operation));
     }
 
-    void keepReads(const AclRule& rule, std::set<AclRule>& kept) const {
-        for (const auto& principal : rule.principal == access::kAnyUser ? m_read.keys() : QStringList{rule.principal})
-            for (const auto& [resource, name] : m_read.value(principal))
-                if (access::covers(rule, resource, name))
-                    keep(rule, principal, name, AclOperation::Read, kept);
+    void keepReads(const AclRule& wide, Replacement& replacement) const {
+        for (const auto& principal :
+             wide.principal == access::kAnyUser ? m_readings.keys() : QStringList{wide.principal})
+            for (const auto& reading : m_readings.value(principal)) {
+                keepRead(wide, {principal, wide.host, AclResource::Group, reading.work.group}, reading, replacement);
+                for (const auto& topic : reading.work.topics)
+                    keepRead(wide, {principal, wide.host, AclResource::Topic, topic}, reading, replacement);
+            }
     }
 
-    /// Returns false if anyone may be the producer of a topic, so that only another broad ACL would keep it running.
-    bool keepWrites(const AclRule& rule, std::set<AclRule>& kept) const {
-        for (const auto& topic : access::namesCoveredBy(rule, m_written)) {
-            const bool isForAnyone = m_acls.isWide(
-                {.name = topic, .principal = rule.principal, .host = rule.host, .operation = AclOperation::Write});
-            if (isForAnyone || kept.size() > kReplacementsMax)
-                return false;
-            keep(rule, rule.principal, topic, AclOperation::Write, kept);
-        }
-        return true;
+    void keepRead(const AclRule& wide, const access::Question& read, const Reading& reading,
+                  Replacement& replacement) const {
+        if (!access::covers(wide, read.resource, read.name) || m_narrow.decide(read, AclOperation::Read).rule >= 0)
+            return; // The broad ACL does not allow it, or one that stays decides.
+        if (reading.isOwn)
+            replacement.rules.insert(
+                {read.resource, read.name, client::AclPattern::Literal, read.principal, read.host, AclOperation::Read});
+        else
+            replacement.unclaimed.append(reading.work.group);
     }
 
     const AccessFacts& m_acls;
     access::Evaluator m_narrow; ///< It lacks the broad ACLs of all principals.
     QStringList m_written;
-    QHash<QString, std::set<std::pair<AclResource, QString>>> m_read; ///< What each principal may be reading.
+    QStringList m_withoutWriter;              ///< The written topics that no ACL for writing names.
+    QMap<QString, QList<Reading>> m_readings; ///< By principal.
 };
 
 /// "every right on every Topic", "Write on Topic orders, and 2 more broad permissions"
@@ -122,16 +152,19 @@ QString wideRightsText(const QList<AclRule>& wide) {
                : Text::tr("%1, and %n more broad permission(s)", nullptr, static_cast<int>(wide.size() - 1)).arg(text);
 }
 
-Fix narrowingFix(const QList<AclRule>& wide, const std::optional<QList<AclRule>>& replacements) {
-    if (!replacements)
+Fix narrowingFix(const QList<AclRule>& wide, const std::optional<Replacement>& replacement) {
+    if (!replacement || replacement->rules.size() > kReplacementsMax)
         return {Text::tr("Give each client the ACLs for its own topics, and then delete the broad ones. Kafka does not "
                          "say which clients rely on them.")};
-    const auto count = static_cast<int>(replacements->size());
-    return {count == 0 ? Text::tr("Delete the broad ACLs.")
-                       : Text::tr("Replace the broad ACLs with %n narrower one(s), for what groups read and for each "
-                                  "topic that anyone wrote to in the last day.",
-                                  nullptr, count),
-            Text::tr("Narrow access"), access::AlterAcls{*replacements, wide}};
+    if (!replacement->unclaimed.isEmpty())
+        return {Text::tr("Give the clients of %1 their own ACLs, and then delete the broad ones. Kafka does not say "
+                         "who these clients are.")
+                    .arg(access::shown(changes::someOf(replacement->unclaimed)))};
+    const QList<AclRule> rules(replacement->rules.begin(), replacement->rules.end());
+    return {rules.isEmpty() ? Text::tr("Delete the broad ACLs.")
+                            : Text::tr("Replace the broad ACLs with %n narrower one(s), for reading only.", nullptr,
+                                       static_cast<int>(rules.size())),
+            Text::tr("Narrow access"), access::AlterAcls{rules, wide}};
 }
 
 /// Brokers that lose ClusterAction can neither replicate nor reach the controller.
@@ -181,8 +214,8 @@ Result<Checked> findWideAccess(const Facts& facts) {
             finding.fix = {Text::tr("Make sure that the brokers do not rely on these ACLs, and then narrow them. "
                                     "Brokers that lose ClusterAction stop replicating.")};
         else
-            finding.fix = withLockoutOfUnseenClients(
-                acls.unlessOpening(narrowingFix(own, seesAllClients ? narrowing.replacementsOf(own) : std::nullopt)));
+            finding.fix = withLockoutOfUnseenClients(acls.unlessOpening(
+                narrowingFix(own, seesAllClients ? std::optional(narrowing.replacementOf(own)) : std::nullopt)));
         checked.findings.append(finding);
     }
     return checked;

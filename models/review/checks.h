@@ -23,6 +23,7 @@ struct Check {
 };
 
 QList<Check> availabilityChecks();
+QList<Check> throttleChecks();
 QList<Check> diskChecks();
 QList<Check> accessChecks();
 QList<Check> consumerChecks();

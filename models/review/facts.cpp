@@ -53,6 +53,8 @@ QStringList topicSettingNames() {
     return {u"cleanup.policy"_s,
             u"compression.type"_s,
             u"delete.retention.ms"_s,
+            u"follower.replication.throttled.replicas"_s,
+            u"leader.replication.throttled.replicas"_s,
             u"local.retention.bytes"_s,
             u"local.retention.ms"_s,
             u"max.compaction.lag.ms"_s,

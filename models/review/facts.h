@@ -5,6 +5,7 @@
 #include "models/base/certainty.h"
 #include "models/client/access_types.h"
 #include "models/client/admin_types.h"
+#include "models/maintenance/throttle_moves.h"
 #include "models/review/storage_facts.h"
 #include "models/topics/topic_use.h"
 
@@ -56,7 +57,9 @@ struct GroupFacts {
 
 struct Facts {
     qint64 nowMs = 0;
-    bool isLocal = false; ///< Whether Samsa runs the cluster on this computer.
+    bool isLocal = false;            ///< Whether Samsa runs the cluster on this computer.
+    bool hasFixedRights = false;     ///< Whether the provider gives every login the same rights, as Heroku does.
+    bool mayDescribeCluster = false; ///< Whether the brokers have shown that the login has Describe on the cluster.
 
     /// The brokers that are up, with their racks, and the topics that the login sees. No review is made without it.
     client::ClusterMetadata metadata = {};
@@ -70,6 +73,7 @@ struct Facts {
     /// By broker, like `brokerSettings`.
     Result<QMap<int, QList<client::LogDirectory>>> directories = notRead();
     Result<client::OngoingMoves> moves = notRead();
+    QList<maintenance::ThrottleSetting> ownThrottle = {}; ///< What is still set of the throttles that Samsa wrote.
 
     /// By topic, like `brokerSettings`. It has the settings that topicSettingNames() lists.
     Result<QHash<QString, Settings>> topicSettings = notRead();

@@ -4,8 +4,13 @@
 #include "models/access/broker_security.h"
 #include "models/changes/cluster_reads.h"
 #include "models/changes/principal.h"
+#include "models/maintenance/throttle_notes.h"
+#include "models/maintenance/throttles.h"
+#include "models/providers/account.h"
+#include "models/providers/provider_admin.h"
 #include "models/review/open_clients.h"
 #include "models/review/read_groups.h"
+#include "models/review/read_old_writes.h"
 #include "models/review/read_storage.h"
 #include "models/review/text.h"
 #include "models/topics/topic_use.h"
@@ -103,18 +108,26 @@ void readSettingsOfTopics(wire::MaintenanceClient& client, const QList<client::T
 }
 
 void readAccessFacts(operations::Context& context, wire::AdminClient& admin, Facts& facts) {
+    const auto& config = context.cluster().config;
     auto acls = access::readAcls(context);
+    facts.mayDescribeCluster = acls && !providers::hasProviderAdmin(config);
+    facts.hasFixedRights = providers::providerOf(config) == providers::Provider::Heroku;
     if (const auto honors = access::readHonorsSubnets(admin, acls.value_or(QList<client::AclRule>())))
         facts.honorsSubnets = *honors;
     else
         acls = std::unexpected(honors.error());
-    facts.login = changes::principalOf(context.cluster().config);
+    facts.login = changes::principalOf(config);
     facts.hasAuthorizer = acls || acls.error().kafkaCode != wire::kSecurityDisabled;
     if (facts.hasAuthorizer)
         facts.acls = explained(acls, Text::tr("the ACLs"));
     else
         facts.acls.emplace();
     facts.users = explained(access::readUsers(context), Text::tr("the users"));
+}
+
+Result<QList<maintenance::ThrottleSetting>> readOwnThrottle(operations::Context& context) {
+    const auto own = TRY(maintenance::throttleNotesOf(context)).own;
+    return own.isEmpty() ? own : TRY(maintenance::leftoverOf(context, own)).present;
 }
 
 QList<client::OffsetQuery> queriesForFirstMessages(const client::ClusterMetadata& metadata) {
@@ -150,6 +163,7 @@ void readIndependentParts(const operations::Context& context, wire::AdminClient&
     start([&, own = context]() mutable { readGroupsAndUses(own, clients, facts); });
     start([&, own = context]() mutable { readAccessFacts(own, admin, facts); });
     start([&, own = context]() mutable { facts.topicVisibility = changes::topicVisibility(own); });
+    start([&, own = context]() mutable { facts.ownThrottle = readOwnThrottle(own).value_or(facts.ownThrottle); });
     start([&] { facts.registeredBrokers = explained(maintenance.registeredBrokers(), Text::tr("all brokers")); });
     start([&] { facts.quorum = explained(maintenance.quorum(), Text::tr("the controller quorum")); });
     start([&] { facts.moves = explained(maintenance.moves(), Text::tr("the reassignments")); });
@@ -227,6 +241,8 @@ Result<Facts> readFacts(operations::Context& context) {
         std::async(std::launch::async, [&facts, own = context]() mutable { return readStorageFacts(own, facts); });
     readProgressOfGroups(context.cluster().config, *admin, *clients, facts);
     facts.storage = storage.get();
+    if (!clients->isCancelled())
+        doubtOldTimestamps(context, facts);
     if (clients->isCancelled())
         return fail(ErrorCode::Cancelled, Text::tr("review the cluster"), Text::tr("cancelled"));
     return facts;

@@ -52,20 +52,27 @@ bool isWithheldByABroker(const Result<QMap<int, T>>& byBroker, const Facts& fact
     return byBroker ? byBroker->size() < facts.metadata.brokers.size() : isWithheld(byBroker);
 }
 
+/// These facts need Describe on the cluster. Kafka tells whether topics and groups are hidden only along with the
+/// disks.
+bool lacksFactsOfCluster(const Facts& facts) {
+    // Some providers refuse such requests even to a login that has this right.
+    if (facts.mayDescribeCluster && !facts.directories && facts.directories.error().code == ErrorCode::NotAuthorized)
+        return false;
+    return isWithheldByABroker(facts.directories, facts) || isWithheld(facts.quorum) || isWithheld(facts.moves) ||
+           isWithheld(facts.acls) || isWithheld(facts.users) || !facts.topicVisibility.isExact() ||
+           !facts.groupVisibility.isExact();
+}
+
 /// Whether another login, or this one on a healthy cluster, would have learned more.
 bool lacksKnowableFacts(const Facts& facts) {
-    const bool ofBrokers = !missingBrokers(facts).isEmpty() || isWithheldByABroker(facts.brokerSettings, facts) ||
-                           isWithheldByABroker(facts.directories, facts) || isWithheld(facts.quorum) ||
-                           isWithheld(facts.moves);
-    const bool ofTopics =
-        !facts.topicVisibility.isExact() || isWithheld(facts.topicSettings) || isWithheld(facts.topicSettingsError);
+    const bool ofSettings = isWithheldByABroker(facts.brokerSettings, facts) || isWithheld(facts.topicSettings) ||
+                            isWithheld(facts.topicSettingsError);
     const bool ofMessages =
-        lacksOffsets(facts) || isWithheld(facts.lookupError) ||
-        (facts.describesProducers && !facts.storage.hangingCompleteness.isExact()) ||
+        isWithheld(facts.lookupError) || (facts.describesProducers && !facts.storage.hangingCompleteness.isExact()) ||
         std::ranges::any_of(facts.storage.samples, [](const auto& sample) { return isWithheld(sample); });
-    const bool ofGroups =
-        !facts.groupVisibility.isExact() || isWithheld(facts.groups) || isWithheld(facts.activityError);
-    return ofBrokers || ofTopics || ofMessages || ofGroups || isWithheld(facts.acls) || isWithheld(facts.users);
+    const bool ofGroups = isWithheld(facts.groups) || isWithheld(facts.activityError);
+    return lacksOffsets(facts) ||
+           (!facts.hasFixedRights && (lacksFactsOfCluster(facts) || ofSettings || ofMessages || ofGroups));
 }
 
 /// `source` is what could not be read, as unreadable() takes it.
@@ -129,7 +136,8 @@ QString someChecks(QStringList titles) {
 } // namespace
 
 QList<Check> allChecks() {
-    return availabilityChecks() + diskChecks() + accessChecks() + consumerChecks() + wasteChecks() + cleaningChecks();
+    return availabilityChecks() + throttleChecks() + diskChecks() + accessChecks() + consumerChecks() + wasteChecks() +
+           cleaningChecks();
 }
 
 int Review::openCount(Severity severity) const {
@@ -169,7 +177,7 @@ Review review(const Facts& facts, const QList<Check>& checks) {
     Review result{.takenMs = facts.nowMs, .clusterId = facts.metadata.clusterId, .gaps = hiddenParts(facts)};
     for (const auto& check : checks)
         runCheck(check, facts, result);
-    result.wasHindered = !result.gaps.isEmpty() && lacksKnowableFacts(facts);
+    result.wasHindered = result.hadOutage() || (!result.gaps.isEmpty() && lacksKnowableFacts(facts));
     std::ranges::stable_sort(result.findings, [](const Finding& first, const Finding& second) {
         return first.severity != second.severity ? first.severity > second.severity : first.area < second.area;
     });

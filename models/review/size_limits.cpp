@@ -54,6 +54,17 @@ double SizeLimit::gainMax(const PartitionLog& log) const {
     return static_cast<double>(std::max<qint64>(0, retentionBytes + largestSegment - log.bytes));
 }
 
+qint64 SizeLimit::historyMs(const Facts& facts) const {
+    double perDay = 0;
+    for (const auto& [partition, log] : topic->logs)
+        perDay = std::max(perDay, bytesPerDayOf(facts, partition));
+    if (perDay < 1)
+        return -1;
+    constexpr double kDaysMax = 1e9; // More would overflow.
+    const qint64 ms = std::llround(std::min(static_cast<double>(retentionBytes) / perDay, kDaysMax) * kStorageDayMs);
+    return deletesByAge(topic->cleanup) ? std::min<qint64>(ms, topic->cleanup.retentionMs) : ms;
+}
+
 topics::AlterConfig SizeLimit::change() const {
     topics::AlterConfig all{{client::ResourceKind::Topic, topic->name}, {}};
     const auto set = [&all](const QString& name, const QString& value) {
@@ -90,14 +101,19 @@ QList<SizeLimit> limitsThatFit(const Facts& facts, const QList<LimitRange>& rang
     return first == steps.end() ? QList<SizeLimit>() : limitsAt(*first);
 }
 
-PlainTable limitsTable(const QList<SizeLimit>& limits) {
+PlainTable limitsTable(const Facts& facts, const QList<SizeLimit>& limits) {
     PlainTable table{{{u"topic"_s, Text::tr("Topic")},
                       {u"largest"_s, Text::tr("Largest partition"), true},
-                      {u"limit"_s, Text::tr("Limit"), true}}};
-    for (const auto& limit : limits)
-        table.rows.append(
-            {limit.topic->name,
-             {{limit.topic->name}, bytesCell(limit.topic->largestPartitionBytes), bytesCell(limit.retentionBytes)}});
+                      {u"limit"_s, Text::tr("Limit"), true},
+                      {u"history"_s, Text::tr("Keeps"), true}}};
+    for (const auto& limit : limits) {
+        const qint64 historyMs = limit.historyMs(facts);
+        table.rows.append({limit.topic->name,
+                           {{limit.topic->name},
+                            bytesCell(limit.topic->largestPartitionBytes),
+                            bytesCell(limit.retentionBytes),
+                            {format::duration(historyMs), static_cast<double>(historyMs)}}});
+    }
     return table;
 }
 

@@ -13,6 +13,8 @@ struct SizeLimit {
 
     /// What one replica of a partition can still gain.
     [[nodiscard]] double gainMax(const PartitionLog& log) const;
+    /// For how long the busiest partition keeps a message. It is -1 if the growth is not known.
+    [[nodiscard]] qint64 historyMs(const Facts& facts) const;
     /// It has only the settings that differ from the topic's, and may have none.
     [[nodiscard]] topics::AlterConfig change() const;
 };
@@ -32,7 +34,7 @@ using GainOf = std::function<double(const client::TopicPartition&)>;
 QList<SizeLimit> limitsThatFit(const Facts& facts, const QList<LimitRange>& ranges, double freeShare,
                                const GainOf& gainOf);
 
-/// Shows each topic's largest partition beside its limit.
-PlainTable limitsTable(const QList<SizeLimit>& limits);
+/// Shows each topic's largest partition beside its limit, and the history that fits into it.
+PlainTable limitsTable(const Facts& facts, const QList<SizeLimit>& limits);
 
 } // namespace models::review

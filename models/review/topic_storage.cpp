@@ -40,6 +40,18 @@ bool StoredTopic::hasSize() const {
     return std::ranges::none_of(logs, [](const auto& log) { return log.second.bytes < 0; });
 }
 
+qint64 StoredTopic::ends() const {
+    qint64 sum = 0;
+    for (const auto& [partition, log] : logs)
+        sum += log.end;
+    return sum;
+}
+
+bool StoredTopic::hasRetention() const {
+    constexpr qint64 kForEverMs = kStorageDayMs * 365 * 50;
+    return deletesBySize(cleanup) || (deletesByAge(cleanup) && cleanup.retentionMs < kForEverMs);
+}
+
 bool StoredTopic::isIdle(qint64 nowMs) const {
     return lastWriteMs.certainty.isExact() && lastWriteMs.value > 0 &&
            nowMs - lastWriteMs.value >= kIdleDays * kStorageDayMs;

@@ -34,6 +34,10 @@ struct StoredTopic {
 
     /// Whether the size of each partition was reported.
     [[nodiscard]] bool hasSize() const;
+    /// The sum of the partitions' end offsets.
+    [[nodiscard]] qint64 ends() const;
+    /// A retention time of decades does not count.
+    [[nodiscard]] bool hasRetention() const;
     [[nodiscard]] bool isIdle(qint64 nowMs) const;
 };
 

@@ -212,10 +212,11 @@ def access_findings() -> dict[str, list[str]]:
 def fixes_keep_clients_running(admin: AdminClient) -> None:
     replace_acls(admin, {
         acl("topic", "*", "User:ana", "ALL"), acl("group", "bill-3", "User:ana", "READ"),
+        acl("topic", "orders", "User:ana", "WRITE"), acl("topic", "pay", "User:cy", "WRITE", prefixed=True),
         acl("topic", "orders", "User:gone", "READ"), acl("topic", "deleted", "User:ben", "READ"),
         acl("topic", "pay.*", "User:ben", "WRITE", denies=True),
         acl("topic", "*", "User:admin", "ALL"), acl("topic", "*", "User:cy", "DESCRIBE"),
-        acl("topic", "later.", "User:cy", "WRITE", prefixed=True), acl("topic", "orders", "User:CN=web", "READ")})
+        acl("topic", "later.", "User:cy", "ALL", prefixed=True), acl("topic", "orders", "User:CN=web", "READ")})
     consumer, producer = start_consumer("ana", "bill-3", "pay.eu"), Producer(settings("ana"))
     assert can_write(producer, "orders")
     found = access_findings()

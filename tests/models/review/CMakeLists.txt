@@ -13,7 +13,7 @@ samsa_test(models_review_test LABEL unit
 if(TARGET samsa-broker)
   samsa_test(models_review_storage_test LABEL cluster TIMEOUT 240 SOURCES storage_cluster_test.cpp ../../support/process_cluster.cpp
     ../../ui/maintenance/raw_clients.cpp
-    LIBS broker_protocol models_review models_compaction models_maintenance models_registry models_topics models_wire PkgConfig::RDKAFKA)
+    LIBS broker_protocol models_review models_compaction models_maintenance models_registry models_timeline models_topics models_wire PkgConfig::RDKAFKA)
   target_compile_definitions(models_review_storage_test PRIVATE "SAMSA_BROKER_PATH=\"$<TARGET_FILE:samsa-broker>\"")
   add_dependencies(models_review_storage_test samsa-broker)
 endif()

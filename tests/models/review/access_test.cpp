@@ -20,6 +20,11 @@ class AccessReviewTest : public QObject {
                                Resource resource = Resource::Topic) {
         return {resource, name, client::AclPattern::Literal, u"User:"_s + user, u"*"_s, operation};
     }
+    static client::AclRule prefixAcl(const QString& user, Operation operation, const QString& prefix) {
+        auto rule = acl(user, operation, prefix);
+        rule.pattern = client::AclPattern::Prefixed;
+        return rule;
+    }
     /// Only `orders` is being written, and only `billing` reads anything.
     static FactsBuilder cluster(const QList<client::AclRule>& acls) {
         FactsBuilder built;
@@ -60,12 +65,11 @@ class AccessReviewTest : public QObject {
 
 private slots:
     void harmlessAclsAreNotReported() {
-        auto future = acl(u"ana"_s, Operation::All, u"later."_s);
-        future.pattern = client::AclPattern::Prefixed;
         const auto built =
-            cluster({future, acl(u"root"_s, Operation::All, u"*"_s), acl(u"me"_s, Operation::All, u"*"_s),
-                     acl(u"ben"_s, Operation::Describe, u"*"_s), acl(u"*"_s, Operation::Describe, u"*"_s),
-                     acl(u"*"_s, Operation::Read, u"quiet"_s), acl(u"ana"_s, Operation::Read, u"*"_s, Resource::Group),
+            cluster({prefixAcl(u"ana"_s, Operation::All, u"later."_s), acl(u"root"_s, Operation::All, u"*"_s),
+                     acl(u"me"_s, Operation::All, u"*"_s), acl(u"ben"_s, Operation::Describe, u"*"_s),
+                     acl(u"*"_s, Operation::Describe, u"*"_s), acl(u"*"_s, Operation::Read, u"quiet"_s),
+                     acl(u"ana"_s, Operation::Read, u"*"_s, Resource::Group),
                      acl(u"ben"_s, Operation::Read, u"monthly"_s, Resource::Group),
                      acl(u"CN=web,O=Shop"_s, Operation::Write, u"orders"_s),
                      acl(u"ana"_s, Operation::Create, u"made"_s), acl(u"ana"_s, Operation::Write, u"made"_s),
@@ -80,12 +84,45 @@ private slots:
                               acl(u"ana"_s, Operation::Read, u"billing"_s, Resource::Group),
                               acl(u"ana"_s, Operation::Alter, models::access::kClusterName, Resource::Cluster)});
         QCOMPARE(idsOf(built), QStringList{u"wide-access:User:ana"_s});
+        const Fix advice = findingsOf(built).first().fix;
+        QVERIFY(!advice.change && advice.sentence.contains(u"orders")); // She may be its producer.
+
+        built.facts.acls->append(acl(u"ben"_s, Operation::Write, u"orders"_s));
         const auto after = applyFixes(built);
         QCOMPARE(idsOf(built), QStringList());
         QVERIFY(may(after, u"ana"_s, Operation::Read, u"payments"_s) &&
-                may(after, u"ana"_s, Operation::Write, u"orders"_s));
+                !may(after, u"ana"_s, Operation::Write, u"orders"_s));
         QVERIFY(!may(after, u"ana"_s, Operation::Write, u"quiet"_s) &&
                 !may(after, u"ana"_s, Operation::Delete, u"orders"_s));
+    }
+
+    void aRightOnEveryGroupDoesNotSayWhatAPrincipalReads() {
+        auto built =
+            cluster({acl(u"ana"_s, Operation::Read, u"*"_s), acl(u"ana"_s, Operation::Read, u"*"_s, Resource::Group)});
+        const Fix advice = findingsOf(built).first().fix;
+        QVERIFY(!advice.change && advice.sentence.contains(u"billing"));
+        built.facts.acls->append({acl(u"ben"_s, Operation::Read, u"payments"_s),
+                                  acl(u"ben"_s, Operation::Read, u"billing"_s, Resource::Group)});
+        QVERIFY(!may(applyFixes(built), u"ana"_s, Operation::Read, u"payments"_s));
+    }
+
+    void everyRightOnEveryGroupIsNarrowedToReading() {
+        auto built = cluster({acl(u"ana"_s, Operation::All, u"*"_s, Resource::Group)});
+        QCOMPARE(idsOf(built), QStringList{u"wide-access:User:ana"_s});
+        const auto after = applyFixes(built);
+        QCOMPARE(idsOf(built), QStringList());
+        QCOMPARE(
+            after.allowed({u"User:ana"_s, {}, Resource::Group, u"billing"_s}, {Operation::Read, Operation::Delete}),
+            QList{Operation::Read});
+    }
+
+    void aPrefixWithoutTopicsIsLeftOverUnlessTheyMayBeCreated() {
+        auto built = cluster(
+            {prefixAcl(u"ana"_s, Operation::Read, u"legacy."_s), prefixAcl(u"ana"_s, Operation::Read, u"pay"_s),
+             prefixAcl(u"ben"_s, Operation::Create, u"team."_s), prefixAcl(u"ana"_s, Operation::Read, u"team.eu."_s),
+             prefixAcl(u"ana"_s, Operation::Read, u"te"_s)});
+        QCOMPARE(built.findings(u"acl-without-topic"_s).value(0).subjects, QStringList{u"legacy.*"_s});
+        QCOMPARE(applyFixes(built).rules().size(), 4);
     }
 
     void aRightForEveryoneGoesToThoseWhoMayUseIt() {
@@ -105,7 +142,8 @@ private slots:
     }
 
     void nothingIsNarrowedWhileGroupsMayBeHidden() {
-        auto built = cluster({acl(u"ana"_s, Operation::All, u"*"_s)});
+        auto built = cluster({acl(u"ana"_s, Operation::Read, u"*"_s)});
+        QVERIFY(findingsOf(built).first().fix.change);
         built.facts.groupVisibility = Certainty::atLeast(u"broker 2 does not answer"_s);
         QVERIFY(!findingsOf(built).first().fix.change);
     }
@@ -163,7 +201,8 @@ private slots:
     void noFixOpensATopicToEveryone() {
         for (const auto& rule : {acl(u"gone"_s, Operation::Read, u"quiet"_s), acl(u"ana"_s, Operation::All, u"*"_s),
                                  acl(u"app-*"_s, Operation::Read, u"quiet"_s)}) {
-            auto built = cluster({rule});
+            auto built = cluster(
+                {rule, acl(u"ben"_s, Operation::Write, u"orders"_s), acl(u"ben"_s, Operation::Read, u"payments"_s)});
             built.setOnBrokers(u"allow.everyone.if.no.acl.found"_s, u"true"_s);
             QVERIFY(!applyFixes(built).nothingWritten(Resource::Topic, u"quiet"_s));
             built.facts.acls->append(acl(u"ben"_s, Operation::Describe, u"*"_s));

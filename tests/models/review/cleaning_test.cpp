@@ -36,6 +36,8 @@ private slots:
         row("min.cleanable.dirty.ratio=0.99", "dirty-ratio");
         row("segment.ms=31536000000", "active-segment");
         row("cleanup.policy=compact,delete retention.ms=-1 min.cleanable.dirty.ratio=1", "dirty-ratio");
+        row("cleanup.policy=compact,delete retention.ms=9223372036854775807 min.cleanable.dirty.ratio=1",
+            "dirty-ratio");
         row("min.compaction.lag.ms=9223372036854775807 min.cleanable.dirty.ratio=1 segment.ms=9223372036854775807",
             "min-lag");
         row("retention.ms=-1", "");

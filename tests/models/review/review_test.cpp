@@ -86,6 +86,23 @@ private slots:
             QVERIFY(review::review(cluster.facts).wasHindered);
         }
     }
+    void whatAProviderDeniesToEveryoneDoesNotHinderAReview() {
+        const auto denied = fail(ErrorCode::NotAuthorized, {}, u"no"_s);
+        FactsBuilder cluster;
+        auto& facts = cluster.topic(u"orders"_s).facts;
+        facts.directories = denied;
+        facts.quorum = denied;
+        facts.topicVisibility = facts.groupVisibility = Certainty::atLeast(u"hidden"_s);
+        QVERIFY(review::review(facts).wasHindered);
+        facts.mayDescribeCluster = true;
+        QVERIFY(!review::review(facts).wasHindered);
+        facts.topicSettings = denied;
+        QVERIFY(review::review(facts).wasHindered);
+        facts.hasFixedRights = true;
+        QVERIFY(!review::review(facts).wasHindered && !review::review(facts).gaps.isEmpty());
+        facts.groups = fail(ErrorCode::TimedOut, {}, u"no answer"_s);
+        QVERIFY(review::review(facts).wasHindered);
+    }
     void manyChecksWithOneReasonAreCounted() {
         Review result;
         for (const auto& title : {u"racks"_s, u"replicas"_s, u"elections"_s, u"growth"_s})

@@ -1,10 +1,13 @@
 // The findings about disks and waste on real brokers, and their fixes.
 #include "models/changes/cluster_reads.h"
 #include "models/maintenance/elect_leaders.h"
+#include "models/maintenance/throttle_notes.h"
 #include "models/operations/harm.h"
 #include "models/review/open_clients.h"
 #include "models/review/read_facts.h"
 #include "models/review/review_log.h"
+#include "models/series/history.h"
+#include "models/timeline/timeline_store.h"
 #include "models/wire/maintenance_client.h"
 #include "tests/models/topics/topic_rig.h"
 #include "tests/support/test_registry.h"
@@ -90,6 +93,28 @@ private slots:
         VERIFY_SAYS({m_rig->apply(plan).error().why}, u"has been written since");
         VERIFY_SAYS({m_rig->plan(fix).error().why}, u"has been written since");
         QVERIFY(m_rig->run(u"topic delete", {{"topic", "backfill"}}).value().seen);
+    }
+
+    void aTopicWhoseOffsetsGrowIsNotIdle() {
+        const auto history = series::History::open(m_rig->directory.filePath(u"history.db"_s)).value();
+        m_rig->provide(history);
+        for (const auto& name : {u"old-still"_s, u"old-slow"_s, u"old-watched"_s})
+            QVERIFY(createEverlasting(name) && m_rig->write(name, 10, 90 * kOneDayMs));
+        auto context = m_rig->context();
+        auto watched = std::make_shared<timeline::Timeline>();
+        watched->clusterId = changes::metadataOf(context).value().clusterId;
+        const qint64 nowMs = QDateTime::currentMSecsSinceEpoch();
+        watched->topics[u"old-watched"_s].partitions.emplaceBack().ends.note(nowMs - kOneDayMs, 9);
+        watched->topics[u"old-still"_s].partitions.emplaceBack().ends.points = {
+            {nowMs - 90 * kOneDayMs, 0}, {nowMs - 89 * kOneDayMs, 10}, {nowMs, 10}};
+        QVERIFY(timeline::saveTimeline(*history, m_rig->cluster.key, watched).result());
+        QCOMPARE(found(u"idle-topic"_s).subjects, (QStringList{u"old-slow"_s, u"old-still"_s}));
+
+        QVERIFY(m_rig->write(u"old-slow"_s, 1, 90 * kOneDayMs));
+        QCOMPARE(found(u"idle-topic"_s).subjects, QStringList{u"old-still"_s});
+        QCOMPARE(found(u"idle-topic"_s).subjects, QStringList{u"old-still"_s});
+        for (const auto* name : {"old-still", "old-slow", "old-watched"})
+            QVERIFY(m_rig->run(u"topic delete", {{"topic", name}}).value().seen);
     }
 
     void timestampsInSecondsDoNotMakeATopicIdle() {
@@ -211,6 +236,49 @@ private slots:
         QVERIFY(m_rig->run(found(u"skewed-brokers"_s).fix.change));
         QTRY_VERIFY(m_rig->context().backend<wire::AdminClient>().value()->maintenance().moves().value().isEmpty());
         QTRY_VERIFY(found(u"skewed-brokers"_s).subjects.isEmpty());
+    }
+
+    void aThrottleThatNoMoveNeedsIsRemoved() {
+        const QString kind = u"leftover-throttle"_s, list = u"follower.replication.throttled.replicas"_s;
+        const auto setList = [&](const QString& replicas) {
+            return m_rig->run(u"topic set", {{"topic", "lasting"}, {"setting", list + u'=' + replicas}}).value().seen;
+        };
+        const auto fixes = [&] {
+            return m_rig->run(found(kind).fix.change) &&
+                   QTest::qWaitFor([&] { return found(kind).subjects.isEmpty(); });
+        };
+        const auto readFacts = [this] {
+            auto context = m_rig->context();
+            return review::readFacts(context).value();
+        };
+        const auto moveAndBack = [this] {
+            for (const auto* target : {"left-1-0=1,2", "left-1-0=1"})
+                if (!m_rig->run(u"partition assign", {{"assignment", target}}) ||
+                    !m_rig->query(u"partition moves", {{"wait", "true"}}))
+                    return false;
+            return true;
+        };
+        QVERIFY(m_rig->create(u"lasting"_s) && setList(u"*"_s) && moveAndBack());
+        QTRY_VERIFY(found(kind).subjects.contains(u"left-1"_s));
+        QVERIFY(fixes());
+        QVERIFY(readFacts().ownThrottle.isEmpty());
+
+        QVERIFY(moveAndBack()); // Without Samsa's notes, this is the throttle of another tool.
+        auto context = m_rig->context();
+        const auto own = maintenance::throttleNotesOf(context).value().own;
+        QVERIFY(maintenance::forgetThrottleNotes(*m_rig->database, m_rig->cluster.key, own).result());
+        QTRY_COMPARE(found(kind).subjects, QStringList{u"left-1"_s});
+        QVERIFY(fixes());
+        QCOMPARE(readFacts().settingsOf(u"lasting"_s)->text(list), u"*"_s);
+
+        QVERIFY(setList(u"0:2"_s));
+        QTRY_COMPARE(found(kind).subjects, QStringList{u"lasting"_s});
+        auto moving = readFacts();
+        moving.moves->insert({u"lasting"_s, 0}, {{1}, {2}});
+        QVERIFY(!review::review(moving).find(kind));
+        QVERIFY(fixes());
+        QVERIFY(setList(u"0:2"_s)); // The rates are gone too, so a list throttles nothing.
+        QTRY_COMPARE(found(kind).subjects, QStringList());
     }
 };
 

@@ -90,6 +90,8 @@ private slots:
         QCOMPARE(std::lround(forecast.past.first().share * 100), 4);
         QCOMPARE(std::lround(forecast.expected.last().share * 100), 100);
         QVERIFY(forecast.afterFix.last().share < 0.61);
+        QVERIFY2(finding.fix.sentence.endsWith(u"About 15 days of messages will remain."),
+                 qPrintable(finding.fix.sentence));
         QVERIFY(cluster.findings(u"unlimited-growth"_s).isEmpty());
 
         applySettings(cluster, finding);
@@ -108,6 +110,7 @@ private slots:
         table.set(u"images"_s, u"cleanup.policy"_s, u"compact,delete"_s);
         QCOMPARE(table.findings(u"disk-fills"_s).size(), 1);
         QVERIFY(!table.findings(u"disk-fills"_s).first().fix.change);
+        QVERIFY(table.findings(u"disk-fills"_s).first().fix.sentence.contains(u"limit of a compacted"));
 
         applySettings(cluster, cluster.findings(u"disk-fills"_s).value(0));
         QVERIFY(cluster.findings(u"disk-fills"_s).isEmpty());
@@ -133,6 +136,7 @@ private slots:
         auto tight = cluster;
         resizeDisks(tight, 600 * kTestMb);
         QVERIFY(!tight.findings(u"disk-fills"_s).first().fix.change);
+        QVERIFY(tight.findings(u"disk-fills"_s).first().fix.sentence.contains(u"whole segments"));
 
         resizeDisks(cluster, 900 * kTestMb);
         applySettings(cluster, cluster.findings(u"disk-fills"_s).value(0));
@@ -328,9 +332,11 @@ private slots:
         FactsBuilder cluster;
         for (const auto& name :
              {u"legacy"_s, u"read"_s, u"table"_s, u"orders.DLQ"_s, u"monthly"_s, u"app-s-changelog"_s}) {
-            cluster.topic(name);
+            cluster.topic(name).set(name, u"retention.ms"_s, QString::number(365 * kTestDayMs));
             writeEvenly(cluster, name, {kTestMb, 100, 90});
         }
+        cluster.topic(u"backfill"_s); // It keeps messages for a week, so these have only just arrived.
+        writeEvenly(cluster, u"backfill"_s, {kTestMb, 100, 90});
         cluster.topic(u"new"_s).set(u"table"_s, u"cleanup.policy"_s, u"compact"_s);
         cluster.facts.uses[u"new"_s].lastWriteMs = {0, {}};
         cluster.facts.uses[u"read"_s].readers = QStringList{u"billing"_s};

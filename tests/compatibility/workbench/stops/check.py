@@ -140,6 +140,7 @@ def findings() -> dict[str, list[str]]:
 def change(cluster: Cluster, *words: str) -> None:
     samsa(*words, "-c", NAME, "--yes")
     samsa("partition", "moves", "--wait", "-c", NAME)
+    samsa("partition", "throttle", "--remove", "-c", NAME, "--yes")
     cluster.await_rest()
 
 
