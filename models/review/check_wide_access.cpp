@@ -162,7 +162,7 @@ Fix narrowingFix(const QList<AclRule>& wide, const std::optional<Replacement>& r
                     .arg(access::shown(changes::someOf(replacement->unclaimed)))};
     const QList<AclRule> rules(replacement->rules.begin(), replacement->rules.end());
     return {rules.isEmpty() ? Text::tr("Delete the broad ACLs.")
-                            : Text::tr("Replace the broad ACLs with %n narrower one(s), for reading only.", nullptr,
+                            : Text::tr("Replace the broad ACLs with %n narrower one(s), without Write.", nullptr,
                                        static_cast<int>(rules.size())),
             Text::tr("Narrow access"), access::AlterAcls{rules, wide}};
 }
