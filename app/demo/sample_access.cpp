@@ -36,7 +36,7 @@ constexpr SampleAcl kSampleAcls[] = {
     {"warehouse", AclOperation::Read, AclResource::Topic, kOrders},
     {"warehouse", AclOperation::Read, AclResource::Topic, kShipments},
     {"warehouse", AclOperation::Read, AclResource::Group, "warehouse"},
-    {"dashboards", AclOperation::All, AclResource::Topic, "*"},         // This right is too wide.
+    {"dashboards", AclOperation::Read, AclResource::Topic, "*"},        // This right is too wide.
     {"old-importer", AclOperation::Write, AclResource::Topic, kOrders}, // This user does not exist.
 };
 

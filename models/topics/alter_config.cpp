@@ -34,6 +34,16 @@ const ConfigEntry* entryNamed(const QList<ConfigEntry>& entries, const QString& 
     return found == entries.end() ? nullptr : &*found;
 }
 
+/// Kafka describes these settings of a broker only while they are set.
+QList<ConfigEntry> withUnlistedSettings(QList<ConfigEntry> entries, const client::ConfigResource& resource) {
+    static const QStringList unlisted{u"leader.replication.throttled.rate"_s, u"follower.replication.throttled.rate"_s,
+                                      u"replica.alter.log.dirs.io.max.bytes.per.second"_s};
+    for (const QString& name : unlisted)
+        if (resource.kind == ResourceKind::Broker && entryNamed(entries, name) == nullptr)
+            entries.append({name, QString::number(std::numeric_limits<qint64>::max())});
+    return entries;
+}
+
 bool setsSecret(const AlterConfig& change, const ConfigChange& setting) {
     return setting.op != ConfigChange::Op::Reset &&
            (change.secrets.contains(setting.name) || isSecretSetting(setting.name));
@@ -379,7 +389,7 @@ Result<operations::Plan> AlterConfig::plan(operations::Context& context) const {
         plan.titleOfMany = [](int count) { return Text::tr("Change settings of %n topic(s)", nullptr, count); };
         plan.result = {.page = u"topic-settings"_s, .name = resource.name, .text = Text::tr("Open settings")};
     }
-    const auto entries = TRY(changes::settingsOf(context, resource));
+    const auto entries = withUnlistedSettings(TRY(changes::settingsOf(context, resource)), resource);
     plan.title = Text::tr("Change settings of %1").arg(target);
     plan.action = Text::tr("Change settings");
     plan.doneText = Text::tr("Changed settings of %1").arg(target);

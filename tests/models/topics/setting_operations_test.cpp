@@ -173,6 +173,14 @@ private slots:
         VERIFY_SAYS({refused.error().why}, u"must not exceed");
     }
 
+    void aThrottleCanBeSetAlthoughBrokersDoNotListIt() {
+        const tests::OperationRig::Given throttle{{"broker", "1"},
+                                                  {"setting", "follower.replication.throttled.rate=1000"}};
+        QVERIFY(m_rig->run(u"broker set", throttle));
+        QVERIFY(m_rig->undo());
+        QVERIFY(!m_rig->plan(u"broker set", {{"broker", "1"}, {"setting", "follower.replication.throttled.rat=1000"}}));
+    }
+
     void aSegmentSizeThatOnlyOldBrokersTakeIsRefused() {
         const char* small = "segment.bytes=100000";
         for (const auto& plan : {m_rig->plan(u"topic set", {{"topic", m_topic}, {"setting", small}}),
