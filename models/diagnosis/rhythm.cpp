@@ -13,6 +13,7 @@ namespace {
 constexpr qsizetype kRunsCompared = 8;
 constexpr qint64 kPauseMinMs = 30'000;
 constexpr qint64 kOnlyPauseMinMs = 2 * 60'000;
+constexpr double kMarkersMax = 2;
 constexpr qint64 kLateMs = 60'000;
 constexpr qint64 kGuessMaxMs = 25 * 3'600'000;
 
@@ -34,10 +35,45 @@ bool isShortEnough(const timeline::Run& run, qint64 pauseMs) {
 
 /// Members that stay also pause when nothing arrives, which is no rhythm of theirs.
 bool letMessagesWait(const Partitions& partitions, qint64 endMs, qint64 pauseMs) {
-    constexpr double kMarkersMax = 2;
     return std::ranges::any_of(partitions, [&](const auto* each) {
         return each->log.ends.at(endMs - pauseMs / 4) - each->log.ends.at(endMs - 3 * pauseMs / 4) > kMarkersMax;
     });
+}
+
+/// Whether a consumer came and went in this pause, and left messages waiting. A job would have read them.
+bool hadFailedAttempt(const Examination& examination, qint64 endMs, qint64 pauseMs) {
+    constexpr qint64 kNoticedApartMs = 10'000; // Members and offsets are not read at the same moment.
+    const qint64 startMs = endMs - pauseMs + kNoticedApartMs;
+    const auto hasFailed = [&](qint64 joinedMs, qint64 leftMs) {
+        return joinedMs > startMs && leftMs < endMs - kNoticedApartMs &&
+               std::ranges::any_of(
+                   examination.all(),
+                   [&](const auto* each) {
+                       return each->log.ends.at(joinedMs) - each->log.ends.at(startMs) > kMarkersMax;
+                   });
+    };
+    const History& history = examination.history;
+    return std::ranges::any_of(history.departed,
+                               [&](const Member& each) { return hasFailed(each.joinedMs, each.leftMs); }) ||
+           std::ranges::any_of(history.rebalancesMs, [&](qint64 timeMs) { return hasFailed(timeMs, timeMs); });
+}
+
+/// Whether the group kept committing before or after the pause that led to this run, so it does not commit rarely.
+bool interruptsSteadyCommits(const QList<timeline::Run>& runs, qsizetype run, qint64 pauseMs) {
+    const qint64 longestMs = std::max(runLengthMs(runs[run]), runLengthMs(runs.value(run - 1)));
+    return longestMs > std::max(2 * kPauseMinMs, pauseMs / 10);
+}
+
+/// Keeps the pauses that are about as long as two others.
+QList<qint64> recurringAmong(const QList<qint64>& pausesMs) {
+    constexpr qsizetype kTimesMin = 3;
+    QList<qint64> recurring;
+    for (const qint64 pauseMs : pausesMs) {
+        const auto isAlike = [pauseMs](qint64 otherMs) { return std::abs(otherMs - pauseMs) <= pauseMs / 4; };
+        if (std::ranges::count_if(pausesMs, isAlike) >= kTimesMin)
+            recurring.append(pauseMs);
+    }
+    return recurring;
 }
 
 /// For how long the messages that were read since `fromMs` had been collecting, at the rate of writing since then.
@@ -55,6 +91,7 @@ qint64 usualPauseMs(const Examination& examination) {
     const auto& runs = history.runs;
     const bool hasMembers = !history.members.isEmpty();
     QList<qint64> pausesMs;
+    QList<qint64> stallsMs; // Only their regularity tells these from a schedule.
     qsizetype counted = 0;
     for (qsizetype i = runs.size() - 1; i >= 0 && i >= runs.size() - kRunsCompared; --i) {
         if (runs[i].pauseMs < kPauseMinMs)
@@ -66,13 +103,19 @@ qint64 usualPauseMs(const Examination& examination) {
             !runs[i].caughtUp && i == runs.size() - 2 && !runs.last().caughtUp && runs.last().pauseMs > 0;
         if (endedLongRun || fallsBehind)
             break;
-        const bool isOnPurpose = !hadMemberAt(history, runs[i].fromMs - pauseMs / 4) ||
-                                 (hasMembers && letMessagesWait(examination.all(), runs[i].fromMs, pauseMs));
-        if (runs[i].caughtUp && isOnPurpose) {
+        const bool hadMember = hadMemberAt(history, runs[i].fromMs - pauseMs / 4);
+        const bool isOnPurpose =
+            !hadMember || (hasMembers && letMessagesWait(examination.all(), runs[i].fromMs, pauseMs));
+        if (!runs[i].caughtUp || !isOnPurpose || hadFailedAttempt(examination, runs[i].fromMs, pauseMs))
+            continue;
+        if (hadMember && interruptsSteadyCommits(runs, i, pauseMs)) {
+            stallsMs.append(pauseMs);
+        } else {
             pausesMs.append(pauseMs);
             counted = i;
         }
     }
+    pausesMs += recurringAmong(stallsMs);
     if (pausesMs.isEmpty())
         return 0;
     std::ranges::sort(pausesMs, std::greater());
