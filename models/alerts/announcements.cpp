@@ -170,8 +170,14 @@ std::optional<News> Announcements::noteUnknown(const WatchedRule& watched, bool 
     const auto isOwn = [&rule](const Announcement& announced) { return isOfRule(announced, rule, Status::Unknown); };
     if (!watched.unchecked || !isConnected || watched.isResting())
         m_unknownSinceMs.remove(rule.id());
+    // For whoever was told of an alert, it keeps firing while it waits to be checked again.
+    const auto isOwnAlert = [&rule](const Announcement& announced) {
+        return isOfRule(announced, rule, Status::Firing);
+    };
+    const bool isFiring = watched.status() == Status::Firing ||
+                          (watched.hasUncheckedAlert() && std::ranges::any_of(std::as_const(m_all), isOwnAlert));
     // Without a wildcard, the alert that fires has the same name, and its end says that all is well.
-    if (watched.status() == Status::Firing && !rule.hasWildcard()) {
+    if (isFiring && !rule.hasWildcard()) {
         m_all.removeIf(isOwn);
         return std::nullopt;
     }
@@ -184,8 +190,7 @@ std::optional<News> Announcements::noteUnknown(const WatchedRule& watched, bool 
         return std::nullopt;
     const qint64 sinceMs = m_unknownSinceMs[rule.id()] = std::min(m_unknownSinceMs.value(rule.id(), nowMs), nowMs);
     const bool hasLasted = nowMs - sinceMs >= (watched.isAwaited() ? kAwaitedMaxMs : kUnknownAfterMs);
-    if (!hasLasted || watched.status() != Status::Unknown || rule.mutedUntilMs > nowMs ||
-        std::ranges::any_of(std::as_const(m_all), isOwn))
+    if (!hasLasted || isFiring || rule.mutedUntilMs > nowMs || std::ranges::any_of(std::as_const(m_all), isOwn))
         return std::nullopt;
     m_all.append({.rule = rule, .status = Status::Unknown, .timeMs = nowMs});
     return News{rule, Status::Unknown, std::nullopt, watched.text()};

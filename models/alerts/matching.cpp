@@ -55,7 +55,8 @@ bool isDue(const Rule& rule, const Problem& problem, qint64 sinceMs, const Round
 }
 
 int rankOf(const Alert& alert) {
-    return static_cast<int>(QList{Status::Firing, Status::Pending, Status::Muted}.indexOf(alert.status));
+    return static_cast<int>(
+        QList{Status::Firing, Status::Unknown, Status::Pending, Status::Muted}.indexOf(alert.status));
 }
 
 } // namespace
@@ -66,6 +67,8 @@ QList<Alert> alertsOf(const Rule& rule, const Round& round) {
     const problems::Subscription subscription = rule.subscription();
     QList<Alert> alerts;
     const auto add = [&](const Problem& problem, Status status) {
+        if (std::max(problem.seenMs, problem.fineAtMs) < round.resumedMs)
+            status = Status::Unknown;
         alerts.append({problem, problem.isMuted(round.nowMs) ? Status::Muted : status});
     };
     for (const Problem& problem : firing)

@@ -15,6 +15,7 @@ struct Round {
     const Announcements& announcements;
     qint64 nowMs = 0;
     qint64 firstRoundMs = 0; ///< A record that was last seen before this time has not been confirmed.
+    qint64 resumedMs = 0;    ///< The first round after the last break, such as a sleep.
 };
 
 /// The rule's alerts, in the order of WatchedRule::alerts. A pattern with a wildcard skips abandoned groups, and the

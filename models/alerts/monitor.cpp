@@ -14,6 +14,9 @@ namespace models::alerts {
 
 namespace {
 
+/// A longer time between two rounds was not watched.
+constexpr qint64 kBreakMinMs = 90'000;
+
 /// The figure of the record. Where there is none, 1 says that the problem is there, and 0 that it is not.
 Figure figureOf(const News& news) {
     const bool isOver = news.status == Status::Resolved || news.status == Status::Ok;
@@ -174,7 +177,7 @@ QList<News> Monitor::followRecords(qint64 nowMs) {
     }
     const bool isConnected = m_session->state() == session::SessionState::Connected;
     for (WatchedRule& watched : m_rules) {
-        watched.alerts = alertsOf(watched.rule, {*m_session, m_announcements, nowMs, m_firstRoundMs});
+        watched.alerts = alertsOf(watched.rule, {*m_session, m_announcements, nowMs, m_firstRoundMs, m_resumedMs});
         watched.unchecked = log.whyUnchecked(watched.rule.subscription());
         if (!announces)
             continue;
@@ -204,7 +207,7 @@ QList<Event> Monitor::statusEvents(const WatchedRule& watched, qint64 nowMs) con
     News whole{watched.rule, watched.status(), std::nullopt, watched.text()};
     if (watched.rule.hasWildcard()) {
         for (const Alert& alert : watched.alerts)
-            events.append(eventOf({watched.rule, alert.status, alert.problem}, nowMs));
+            events.append(eventOf({watched.rule, alert.status, alert.problem, alert.text()}, nowMs));
     } else if (whole.status != Status::Unknown && !watched.alerts.isEmpty()) {
         whole.problem = watched.alerts.first().problem;
     }
@@ -251,6 +254,8 @@ void Monitor::sendHeartbeatIfDue(qint64 nowMs) {
 
 void Monitor::evaluate(qint64 nowMs) {
     m_firstRoundMs = m_firstRoundMs == 0 ? nowMs : std::min(m_firstRoundMs, nowMs);
+    const bool isAfterBreak = nowMs - std::exchange(m_lastRoundMs, nowMs) > kBreakMinMs;
+    m_resumedMs = isAfterBreak ? nowMs : std::min(m_resumedMs, nowMs);
     if (!m_isLoaded)
         return;
     emit evaluating();

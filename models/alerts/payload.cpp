@@ -1,6 +1,7 @@
 #include "models/alerts/payload.h"
 
 #include "models/alerts/text.h"
+#include "models/problems/time_bounds.h"
 
 #include <QDateTime>
 #include <QJsonArray>
@@ -22,18 +23,26 @@ QString utcText(qint64 timeMs) {
     return QDateTime::fromMSecsSinceEpoch(timeMs).toUTC().toString(u"yyyy-MM-dd HH:mm:ss 'UTC'");
 }
 
+QString latestText(qint64 timeMs) {
+    return utcText(problems::roundedUpToSecond(timeMs));
+}
+
 /// It has the time, because a retry may deliver the message much later.
 QString footerOf(const Event& event) {
     QStringList parts{utcText(event.timeMs)};
     if (event.hasRule())
         parts.append(Text::tr("Rule: %1").arg(conditionOf(event.rule)));
     if (const auto& problem = event.problem) {
-        parts.append(
-            (problem->beganEarlier ? Text::tr("The problem began before %1") : Text::tr("The problem began at %1"))
-                .arg(utcText(problem->startMs)));
+        parts.append(problem->beganEarlier ? Text::tr("The problem began before %1").arg(latestText(problem->startMs))
+                                           : Text::tr("The problem began at %1").arg(utcText(problem->startMs)));
+        if (problem->hasChangedKind())
+            parts.append(
+                problem->kindChangedEarlier
+                    ? Text::tr("%1 since at least %2").arg(labelOf(*problem), latestText(problem->kindChangedMs))
+                    : Text::tr("%1 since %2").arg(labelOf(*problem), utcText(problem->kindChangedMs)));
         if (!problem->isOpen())
-            parts.append((problem->endedEarlier ? Text::tr("It ended before %1") : Text::tr("It ended at %1"))
-                             .arg(utcText(problem->endMs)));
+            parts.append(problem->endedEarlier ? Text::tr("It ended before %1").arg(latestText(problem->endMs))
+                                               : Text::tr("It ended at %1").arg(utcText(problem->endMs)));
     }
     return parts.join(u" · "_s);
 }

@@ -70,9 +70,9 @@ AlertState alertStateOf(const Rule& rule, const QString& subject, Status status,
 QList<AlertState> statesOfSubjects(const WatchedRule& watched, const problems::ProblemLog& log) {
     QList<AlertState> states;
     QSet<QString> listed{QString()};
-    for (const auto& [problem, status] : watched.alerts) {
-        listed.insert(problem.subject);
-        states.append(alertStateOf(watched.rule, problem.subject, status, sentenceOf(problem)));
+    for (const Alert& alert : watched.alerts) {
+        listed.insert(alert.problem.subject);
+        states.append(alertStateOf(watched.rule, alert.problem.subject, alert.status, alert.text()));
     }
     const problems::Subscription subscription = watched.rule.subscription();
     for (const problems::Unchecked& each : log.unchecked(watched.rule.kind)) {

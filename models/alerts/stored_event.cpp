@@ -35,6 +35,8 @@ QJsonObject storedRecord(const Problem& problem) {
             {u"recoveringSinceMs"_s, problem.recoveringSinceMs},
             {u"endMs"_s, problem.endMs},
             {u"endedEarlier"_s, problem.endedEarlier},
+            {u"kindChangedMs"_s, problem.kindChangedMs},
+            {u"kindChangedEarlier"_s, problem.kindChangedEarlier},
             {u"amount"_s, problem.amount},
             {u"value"_s, storedFigure(problem.value)},
             {u"seconds"_s, storedFigure(problem.seconds)},
@@ -56,6 +58,8 @@ std::optional<Problem> restoredRecord(const QJsonObject& json, const QString& su
                     .recoveringSinceMs = json[u"recoveringSinceMs"].toInteger(),
                     .endMs = json[u"endMs"].toInteger(),
                     .endedEarlier = json[u"endedEarlier"].toBool(),
+                    .kindChangedMs = json[u"kindChangedMs"].toInteger(),
+                    .kindChangedEarlier = json[u"kindChangedEarlier"].toBool(),
                     .amount = json[u"amount"].toDouble(),
                     .value = restoredFigure(json[u"value"]),
                     .seconds = restoredFigure(json[u"seconds"])};

@@ -1,8 +1,20 @@
 #include "models/alerts/watched_rule.h"
 
 #include "models/alerts/text.h"
+#include "models/base/format.h"
 
 namespace models::alerts {
+
+QString Alert::text() const {
+    if (status != Status::Unknown)
+        return sentenceOf(problem);
+    return Text::tr("Samsa last saw a problem on %1, and has not checked it again yet.")
+        .arg(format::dayAndClock(problem.seenMs, false));
+}
+
+bool WatchedRule::hasUncheckedAlert() const {
+    return std::ranges::count(alerts, Status::Unknown, &Alert::status) > 0;
+}
 
 Status WatchedRule::status() const {
     const Status worst = alerts.isEmpty() ? Status::Ok : alerts.first().status;
@@ -19,7 +31,7 @@ QString WatchedRule::text() const {
     }
     if (alerts.isEmpty())
         return Text::tr("Nothing needs attention.");
-    const QString first = sentenceOf(alerts.first().problem);
+    const QString first = alerts.first().text();
     const auto others = static_cast<int>(alerts.size() - 1);
     return others == 0 ? first : Text::tr("%1 The rule covers %Ln more problem(s).", nullptr, others).arg(first);
 }

@@ -8,8 +8,11 @@ namespace models::alerts {
 /// One problem under one rule.
 struct Alert {
     problems::Problem problem = {};
-    Status status = Status::Pending; ///< Firing, Pending or Muted.
+    /// Firing, Pending or Muted. It is Unknown if the problem has not been checked since a break in the watching.
+    Status status = Status::Pending;
     bool operator==(const Alert&) const = default;
+
+    [[nodiscard]] QString text() const;
 };
 
 struct WatchedRule {
@@ -23,7 +26,8 @@ struct WatchedRule {
     /// Sentences that say what is wrong, or why the rule cannot be checked.
     [[nodiscard]] QString text() const;
     /// Whether answers that may change the status are on their way.
-    [[nodiscard]] bool isAwaited() const { return unchecked && unchecked->isAwaited; }
+    [[nodiscard]] bool isAwaited() const { return unchecked ? unchecked->isAwaited : hasUncheckedAlert(); }
+    [[nodiscard]] bool hasUncheckedAlert() const;
     /// Whether it is a recommended rule for something that this cluster does not have or show, such as its disks.
     /// Its status is unknown, but that is neither counted nor announced.
     [[nodiscard]] bool isResting() const;

@@ -118,6 +118,7 @@ bool findFleetingConsumer(Examination& examination, Partitions still) {
         finding->evidence += u' ' + Text::tr("At %1, a consumer joined and left at once without committing. Samsa sees "
                                              "only some of these brief attempts.")
                                         .arg(momentText(glimpseMs, history.nowMs));
+        finding->figures.insert(u"departures"_s, 1);
         finding->next.text = Text::tr("Check the consumer's log to see why it exits.");
     }
     return true;

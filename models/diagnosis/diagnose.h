@@ -13,8 +13,8 @@ namespace models::diagnosis {
 /// With a topic, only what concerns that topic is reported.
 Diagnosis diagnose(const History& history, const QString& topic = {});
 
-/// Adds an open problem of expired messages, as far as the group's history does not show that loss: the offsets that
-/// were passed may be gone, like the group itself.
+/// Gives the diagnosis the count of an open problem of expired messages, so that there is one figure. The history may
+/// not show that loss at all, because the offsets that were passed may be gone, like the group itself.
 void addRecordedLoss(Diagnosis& diagnosis, const problems::Problem& loss);
 
 /// The words of the command that moves the group past its next message in this partition.

@@ -23,6 +23,7 @@ struct Diagnoser::Private {
         qint64 changedMs = 0;
         qint64 takenMs = 0;
         bool hadLag = false;
+        double lost = 0;
         session::ClusterSession::Changes changes;
     };
 
@@ -31,12 +32,15 @@ struct Diagnoser::Private {
     /// When something last happened to the group that should not wait for its next diagnosis.
     [[nodiscard]] qint64 changedMs(const QString& group) const {
         const auto* record = seen().groupOf(group);
-        const auto* loss = session->problems()->find(problems::Problem::Kind::Expired, group);
-        const qint64 lostMs = loss != nullptr ? loss->seenMs : 0;
         if (record == nullptr)
-            return lostMs;
-        return std::max({lostMs, record->membersChangedMs, record->disturbedMs, record->resumedMs,
+            return 0;
+        return std::max({record->membersChangedMs, record->disturbedMs, record->resumedMs,
                          record->jumps.value(record->jumps.size() - 1).timeMs});
+    }
+
+    [[nodiscard]] double lostBy(const QString& group) const {
+        const auto* loss = session->problems()->find(problems::Problem::Kind::Expired, group);
+        return loss != nullptr ? loss->amount : 0;
     }
 
     [[nodiscard]] bool hasLag(const QString& group) const {
@@ -91,7 +95,8 @@ struct Diagnoser::Private {
             addRecordedLoss(*made, *loss);
             nameRecentChanges(*made, history);
         }
-        summaries.insert({group, topic}, {made, changedMs(group), seen().nowMs, hasLag(group), session->changes()});
+        summaries.insert({group, topic},
+                         {made, changedMs(group), seen().nowMs, hasLag(group), lostBy(group), session->changes()});
         return made;
     }
 
@@ -130,7 +135,8 @@ std::shared_ptr<const Diagnosis> Diagnoser::freshSummary(const QString& group) {
 std::shared_ptr<const Diagnosis> Diagnoser::summary(const QString& group, const QString& topic) {
     const auto known = m_private->summaries.value({group, topic});
     const bool isFresh = known.diagnosis && known.changedMs == m_private->changedMs(group) &&
-                         known.hadLag == m_private->hasLag(group) && known.changes == m_private->session->changes() &&
+                         known.hadLag == m_private->hasLag(group) && known.lost == m_private->lostBy(group) &&
+                         known.changes == m_private->session->changes() &&
                          std::abs(m_private->seen().nowMs - known.takenMs) < m_private->summaryFreshMs();
     return isFresh ? known.diagnosis : m_private->diagnoseNow(group, topic);
 }

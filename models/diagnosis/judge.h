@@ -52,10 +52,19 @@ public:
     void judge(const Hearing& hearing, const session::GroupsSnapshot& groups, const session::TopicsSnapshot& topics);
 
 private:
+    /// The offsets between a partition's last loss before a break and its first one after it. The past is read later,
+    /// and may show losses among them.
+    struct Unwatched {
+        qint64 resumedMs = 0;
+        qint64 from = 0;
+        qint64 to = 0;
+        qint64 lost = 0; ///< What has been counted of them.
+    };
     /// What has been counted of one group's losses.
     struct Counted {
         QMap<client::TopicPartition, qint64> upTo = {}; ///< As in its last record.
         qint64 undoneMs = 0;                            ///< When deleted messages last came back.
+        QMap<client::TopicPartition, Unwatched> unwatched = {};
     };
     /// A commit that disappeared while messages were waiting. The start of the log may be read a little later.
     struct VanishedCommit {
@@ -67,6 +76,8 @@ private:
     Counted& countedOf(const QString& group, const problems::ProblemLog& problems);
     void noteVanishedCommits(const Hearing& hearing);
     void undoRestoredLosses(const Hearing& hearing, const session::TopicsSnapshot& topics);
+    /// Adds the losses that have turned up among the unwatched offsets to an open problem.
+    static void countUnwatched(Counted& counted, problems::Problem& seen, const QList<timeline::Jump>& losses);
     /// Returns whether the group has lost more.
     bool count(const Hearing& hearing, const QString& group, const session::TopicsSnapshot& topics);
 

@@ -153,8 +153,21 @@ void LossJudge::undoRestoredLosses(const Hearing& hearing, const session::Topics
             if (const qint64 start = logStartOf(topics, upTo.key()); start >= 0 && start < *upTo) {
                 *upTo = 0;
                 counted.undoneMs = hearing.nowMs;
+                counted.unwatched.remove(upTo.key());
             }
         }
+    }
+}
+
+void LossJudge::countUnwatched(Counted& counted, Problem& seen, const QList<Jump>& losses) {
+    for (const auto& [partition, unwatched] : counted.unwatched.asKeyValueRange()) {
+        qint64 lost = 0;
+        for (const Jump& loss : losses) {
+            if (loss.partition == partition && loss.timeMs >= seen.startMs)
+                lost += std::max<qint64>(0, std::min(loss.to, unwatched.to) - std::max(loss.from, unwatched.from));
+        }
+        seen.amount += static_cast<double>(std::max<qint64>(0, lost - unwatched.lost));
+        unwatched.lost = std::max(unwatched.lost, lost);
     }
 }
 
@@ -184,6 +197,8 @@ bool LossJudge::count(const Hearing& hearing, const QString& group, const sessio
             isOfPresentTopic(hearing.timeline, loss.partition, upTo) ? std::max(upTo, loss.from) : loss.from;
         if (loss.to <= from || loss.timeMs < counted.undoneMs)
             continue;
+        if (Unwatched& unwatched = counted.unwatched[loss.partition]; unwatched.resumedMs != hearing.timeline.resumedMs)
+            unwatched = {hearing.timeline.resumedMs, upTo, from};
         counted.upTo.insert(loss.partition, loss.to);
         seen.lostUpTo = counted.upTo;
         seen.amount += static_cast<double>(loss.to - from);
@@ -191,6 +206,8 @@ bool LossJudge::count(const Hearing& hearing, const QString& group, const sessio
         if (!seen.partitions.contains(loss.partition))
             seen.partitions.append(loss.partition);
     }
+    if (open != nullptr)
+        countUnwatched(countedOf(group, hearing.problems), seen, losses);
     if (seen.amount <= amountBefore)
         return false;
     seen.cause = nameOf(Cause::Expired);

@@ -17,6 +17,7 @@ namespace {
 
 /// A partition whose messages have waited for this long without a commit stands still.
 constexpr qint64 kStandstillMs = 60'000;
+constexpr qint64 kRestartBackoffMaxMs = 10 * 60'000LL; // Kubernetes waits for up to five minutes.
 
 bool hasWaitingMessages(const GroupRecord& record, const Progress& progress) {
     return progress.lag > 0 && progress.clearMs < record.nowMs;
@@ -238,7 +239,6 @@ bool looksRecovered(const Problem& problem, const Diagnosis& diagnosis, const Gr
 
 /// Whether the record should keep its kind and cause, although the diagnosis now names others.
 bool keepsItsWords(const Problem& open, const Problem& seen, const GroupRecord& record, qint64 differsForMs) {
-    constexpr qint64 kRestartBackoffMaxMs = 10 * 60'000LL; // Kubernetes waits for up to five minutes.
     constexpr qint64 kCauseSettlesMs = 3 * 60'000LL;
     // A broker's outage hides the problem that the group already had.
     if (seen.cause == nameOf(Cause::Unavailable) && seen.cause != open.cause)
@@ -252,15 +252,23 @@ bool keepsItsWords(const Problem& open, const Problem& seen, const GroupRecord& 
     return differsForMs < kCauseSettlesMs;
 }
 
+/// A crash loop looks like a stop until its attempts are seen, so it has had its kind since that stop began.
+void dateCrashLoop(Problem& seen, const Problem& open, const Finding& finding) {
+    const bool isCrashLoop = finding.cause == Cause::Stuck && finding.figures.contains(u"departures");
+    if (!isCrashLoop || open.kind != Problem::Kind::Stopped || open.seenMs - open.kindSinceMs() > kRestartBackoffMaxMs)
+        return;
+    seen.kindChangedMs = open.kindSinceMs();
+    seen.kindChangedEarlier = open.kindBeganEarlier();
+}
+
 /// If the offsets advanced while Samsa did not watch, a standstill that it finds afterwards is another one.
 void endStandstillOfBreak(const Hearing& hearing, const GroupRecord& record, qint64 resumedMs) {
     const Problem* open = hearing.problems.find(Problem::Kind::Stalled, record.group);
     if (open == nullptr || !isStandstill(open->kind) || open->seenMs >= resumedMs)
         return;
     // Nothing can be compared unless the offsets were saved during the standstill.
-    const bool hasOlderOffsets =
-        open->seenMs < hearing.timeline.resumedMs &&
-        timeline::lastReadingBeforeBreakMs(hearing.timeline) < hearing.problems.kindSinceMs(*open);
+    const bool hasOlderOffsets = open->seenMs < hearing.timeline.resumedMs &&
+                                 timeline::lastReadingBeforeBreakMs(hearing.timeline) < open->kindSinceMs();
     if (record.fromMs > open->seenMs || hasOlderOffsets)
         return;
     const auto concerned = progressIn(record, open->partitions);
@@ -292,6 +300,8 @@ void ProgressJudge::conclude(Look& look, const Hearing& hearing, const GroupReco
             hearing.problems.reportGone(Problem::Kind::Stopped, record.group, look.problem->startMs - 1);
             return;
         }
+        if (open != nullptr)
+            dateCrashLoop(*look.problem, *open, *finding);
         const bool differs =
             open != nullptr && (open->kind != look.problem->kind || open->cause != look.problem->cause);
         if (differs && keepsItsWords(*open, *look.problem, record, hearing.nowMs - differsSinceMs)) {

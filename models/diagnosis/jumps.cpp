@@ -59,21 +59,45 @@ bool isTooSlow(const Finding& finding) {
     return finding.cause >= Cause::SlowMember && finding.cause <= Cause::TooSlow;
 }
 
-/// Sets the count of a loss, and its sentence. `progress` is the finding about how the group reads.
-void countLoss(Finding& loss, const Finding& progress, qint64 lost, Certainty::Kind certainty) {
-    loss.figures = {{u"lost"_s, lost}, {u"isLowerBound"_s, certainty == Certainty::Kind::AtLeast}};
+/// A consumer may have read a few of the messages after its last commit, so no count is exact.
+QString lossText(qint64 lost, Certainty::Kind certainty) {
     if (certainty == Certainty::Kind::AtLeast)
-        loss.sentence =
-            Text::tr("About %Ln message(s) were deleted before the group read them, and perhaps more earlier.", nullptr,
-                     plural(lost));
-    else if (certainty == Certainty::Kind::AtMost)
-        loss.sentence =
-            Text::tr("Up to %Ln message(s) were deleted before the group read them.", nullptr, plural(lost));
-    else // A consumer may have read a few of them after its last commit.
-        loss.sentence =
-            Text::tr("About %Ln message(s) were deleted before the group read them.", nullptr, plural(lost));
+        return Text::tr("About %Ln message(s) were deleted before the group read them, and perhaps more.", nullptr,
+                        plural(lost));
+    if (certainty == Certainty::Kind::AtMost)
+        return Text::tr("Up to %Ln message(s) were deleted before the group read them.", nullptr, plural(lost));
+    return Text::tr("About %Ln message(s) were deleted before the group read them.", nullptr, plural(lost));
+}
+
+/// A history reaches back only so far, so a count of its jumps names where it begins.
+QString lossSinceText(qint64 lost, Certainty::Kind certainty, qint64 sinceMs) {
+    const QString since = format::dayAndClock(sinceMs, false);
+    if (certainty == Certainty::Kind::AtLeast)
+        return Text::tr("Since %1, about %Ln message(s) were deleted before the group read them, and perhaps more "
+                        "earlier.",
+                        nullptr, plural(lost))
+            .arg(since);
+    if (certainty == Certainty::Kind::AtMost)
+        return Text::tr("Since %1, up to %Ln message(s) were deleted before the group read them.", nullptr,
+                        plural(lost))
+            .arg(since);
+    return Text::tr("Since %1, about %Ln message(s) were deleted before the group read them.", nullptr, plural(lost))
+        .arg(since);
+}
+
+/// Sets the count of a loss, and its sentence. `progress` is the finding about how the group reads.
+void countLoss(Finding& loss, const Finding& progress, qint64 lost, Certainty::Kind certainty, qint64 sinceMs = 0) {
+    loss.figures = {{u"lost"_s, lost}, {u"isLowerBound"_s, certainty == Certainty::Kind::AtLeast}};
+    loss.sentence = sinceMs > 0 ? lossSinceText(lost, certainty, sinceMs) : lossText(lost, certainty);
     if (isTooSlow(progress))
         loss.sentence.prepend(Text::tr("The group is too slow, and has lost messages.") + u' ');
+}
+
+/// Offsets include transaction markers and the gaps of compaction, and then so does the lag.
+Certainty::Kind certaintyOfLoss(const Figure& lag, bool mayBeMore) {
+    if (mayBeMore)
+        return Certainty::Kind::AtLeast;
+    return lag.certainty.kind == Certainty::Kind::AtMost ? Certainty::Kind::AtMost : Certainty::Kind::Exact;
 }
 
 /// Puts the loss first. Nothing after it may call the group's state harmless.
@@ -136,11 +160,9 @@ void findExpired(Examination& examination) {
          .sinceMs = jumps.isEmpty() ? 0 : jumps.last().timeMs},
         affected);
     Finding loss = examination.findings.takeLast();
-    // Offsets include transaction markers and the gaps of compaction, and then so does the lag.
-    const bool hasGaps = history.lag.certainty.kind == Certainty::Kind::AtMost;
-    const Certainty::Kind ofOffsets = hasGaps ? Certainty::Kind::AtMost : Certainty::Kind::Exact;
     countLoss(loss, examination.findings.first(), lost,
-              mayHaveLostMore(history, affected, jumps) ? Certainty::Kind::AtLeast : ofOffsets);
+              certaintyOfLoss(history.lag, mayHaveLostMore(history, affected, jumps)),
+              jumps.isEmpty() ? 0 : jumps.last().timeMs);
     putLossFirst(examination.findings, std::move(loss));
 }
 
@@ -149,26 +171,21 @@ void addRecordedLoss(Diagnosis& diagnosis, const problems::Problem& loss) {
     if (loss.partitions.isEmpty() ||
         (!diagnosis.topic.isEmpty() && std::ranges::any_of(loss.partitions, isOfOtherTopic)))
         return;
+    if (diagnosis.cause() != Cause::Expired)
+        putLossFirst(
+            diagnosis.findings,
+            {.cause = Cause::Expired,
+             .evidence = Text::tr("The start of the log passed the group's offset in %1, most recently at %2.")
+                             .arg(client::partitionsText(loss.partitions), momentText(loss.seenMs, diagnosis.takenMs)),
+             .next = retentionStep(loss.partitions.first().topic),
+             .sinceMs = loss.beganEarlier ? 0 : loss.startMs,
+             .partitions = loss.partitions});
+    Finding& found = diagnosis.findings.first();
     const auto lost = static_cast<qint64>(loss.amount);
-    if (diagnosis.cause() == Cause::Expired) { // The record remembers more jumps than the timeline does.
-        Finding& found = diagnosis.findings.first();
-        const bool spansBreak = loss.details.contains(u"spansBreak"_s);
-        const bool isLowerBound = loss.beganEarlier || spansBreak || found.figures.value(u"isLowerBound").toBool();
-        if (const qint64 counted = found.figures.value(u"lost").toInteger(); lost > counted || spansBreak)
-            countLoss(found, diagnosis.progress(), std::max(lost, counted),
-                      isLowerBound ? Certainty::Kind::AtLeast : Certainty::Kind::Exact);
-        return;
-    }
-    putLossFirst(
-        diagnosis.findings,
-        {.cause = Cause::Expired,
-         .sentence = Text::tr("About %Ln message(s) were deleted before the group read them.", nullptr, plural(lost)),
-         .evidence = Text::tr("The start of the log passed the group's offset in %1, most recently at %2.")
-                         .arg(client::partitionsText(loss.partitions), momentText(loss.seenMs, diagnosis.takenMs)),
-         .figures = {{u"lost"_s, lost}},
-         .next = retentionStep(loss.partitions.first().topic),
-         .sinceMs = loss.beganEarlier ? 0 : loss.startMs,
-         .partitions = loss.partitions});
+    const bool mayBeMore = loss.beganEarlier || loss.details.contains(u"spansBreak"_s) ||
+                           found.figures.value(u"isLowerBound").toBool() ||
+                           found.figures.value(u"lost").toInteger() > lost;
+    countLoss(found, diagnosis.progress(), lost, certaintyOfLoss(diagnosis.lag, mayBeMore));
 }
 
 void nameRecentJumps(Examination& examination) {

@@ -3,6 +3,7 @@
 
 #include "models/client/admin_types.h"
 #include "models/diagnosis/text.h"
+#include "models/problems/time_bounds.h"
 
 namespace models::diagnosis {
 
@@ -208,7 +209,8 @@ QString departureText(const Examination& examination) {
     const bool wasSeen = last.leftMs != history.resumedMs;
     return (wasSeen ? Text::tr("The last member that Samsa saw, %1 on %2, left at %3.")
                     : Text::tr("The last member that Samsa saw, %1 on %2, left before %3."))
-        .arg(examination.nameOf(last), last.host, momentText(last.leftMs, history.nowMs));
+        .arg(examination.nameOf(last), last.host,
+             momentText(wasSeen ? last.leftMs : problems::roundedUpToMinute(last.leftMs), history.nowMs));
 }
 
 } // namespace

@@ -27,7 +27,7 @@ void addRecordedProgress(Diagnosis& diagnosis, const Problem& problem) {
     const Cause cause = causeOfRecord(problem);
     if (diagnosis.progress().cause != Cause::Unknown || cause == Cause::Unknown || problem.recoveringSinceMs > 0)
         return;
-    const qint64 sinceMs = problem.beganEarlier ? 0 : problem.startMs;
+    const qint64 sinceMs = problem.kindBeganEarlier() ? 0 : problem.kindSinceMs();
     QList<client::TopicPartition> undecided;
     for (PartitionVerdict& verdict : diagnosis.partitions) {
         if (verdict.cause != Cause::Unknown || !problem.partitions.contains(verdict.partition))

@@ -8,6 +8,7 @@
 #include "models/diagnosis/rare_commits.h"
 #include "models/groups/text.h"
 #include "models/problems/problem_log.h"
+#include "models/problems/time_bounds.h"
 #include "models/session/cluster_session.h"
 
 #include <QDateTime>
@@ -54,12 +55,12 @@ QString reasonText(const Diagnosis& diagnosis, const problems::Problem* problem,
     if (problem == nullptr || diagnosis.lag.certainty.kind == Certainty::Kind::Stale)
         return diagnosis.cause() == Cause::None ? QString() : diagnosis.headline();
     const bool agrees = problem->recoveringSinceMs == 0 && recordedCauseOf(diagnosis.progress()) == problem->cause;
-    const QString start = nowMs - problem->startMs > kWithinDayMs
-                              ? format::dayAndClock(problem->startMs, false)
-                              : zone::at(problem->startMs).toString(QStringLiteral("HH:mm"));
+    const bool beganEarlier = problem->kindBeganEarlier();
+    const qint64 startMs = beganEarlier ? problems::roundedUpToMinute(problem->kindSinceMs()) : problem->kindSinceMs();
+    const QString start = nowMs - startMs > kWithinDayMs ? format::dayAndClock(startMs, false)
+                                                         : zone::at(startMs).toString(QStringLiteral("HH:mm"));
     const QString since =
-        (problem->beganEarlier ? Text::tr("The problem began before %1.") : Text::tr("The problem began at %1."))
-            .arg(start);
+        (beganEarlier ? Text::tr("The problem began before %1.") : Text::tr("The problem began at %1.")).arg(start);
     return agrees ? diagnosis.progress().sentence + u' ' + since : since;
 }
 

@@ -149,7 +149,7 @@ QString ofExpired(const Problem& problem) {
                                           amountPlural(problem)))
                        .arg(problem.subject);
     // The record stays open between two deletions, and for a while after the last.
-    if (problem.recoveringSinceMs == 0)
+    if (!problem.isRecovering())
         return loss;
     return ProblemText::tr("%1 Samsa has seen no further loss since %2.")
         .arg(loss, format::dayAndClock(problem.seenMs));

@@ -6,6 +6,7 @@
 
 #include <QList>
 #include <QMap>
+#include <algorithm>
 #include <limits>
 #include <optional>
 
@@ -51,6 +52,9 @@ struct Problem {
     qint64 endMs = 0;             ///< When the lasting recovery began. It is 0 while the problem is open.
     bool endedEarlier = false;    ///< It ended between `seenMs` and `endMs`, when Samsa was not watching.
     bool isReconstructed = false; ///< Its start was read from the cluster afterwards.
+    /// When it took its present kind, or 0 if it has had no other.
+    qint64 kindChangedMs = 0;
+    bool kindChangedEarlier = false; ///< That was before `kindChangedMs`, when Samsa was not watching.
     qint64 mutedUntilMs = 0;
     /// Expired: the messages that were lost. Silent: the usual messages a second. Rebalancing: the rebalances. For
     /// partitions and dead letters: their largest number. For the other problems of a group: its largest lag.
@@ -61,18 +65,30 @@ struct Problem {
     /// For each subscription whose limit the problem exceeds, by its ID, since when it has. The log maintains it.
     QMap<QString, qint64> overLimitSinceMs = {};
 
-    // The remaining fields describe the last sighting. They are not saved, so they are empty after a restart.
+    // The remaining fields describe the last report. They are not saved, so they are empty after a restart.
     /// The figure that limits are compared with, in the kind's unit. Where a rule counts brokers or tasks, it is the
     /// count of the whole cluster.
     Figure value = {};
     Figure seconds = {};                 ///< Lag: the age of the oldest unread message.
     QMap<QString, QString> details = {}; ///< Names and figures for the sentence, such as a disk's "directory".
+    qint64 fineAtMs = 0;                 ///< When an open problem was last seen to look fine.
+    qint64 fineForMs = 0;                ///< The watched part of its recovery.
     bool operator==(const Problem&) const = default;
 
     [[nodiscard]] bool isOpen() const { return endMs == 0; }
     [[nodiscard]] bool isMuted(qint64 nowMs) const { return mutedUntilMs > nowMs; }
     [[nodiscard]] bool isOfProgress() const { return kind <= Kind::Rebalancing; }
     [[nodiscard]] bool isOfGroup() const { return kind <= Kind::Lag; }
+    /// Wherever a time is shown beside the kind, these two take the place of `startMs` and `beganEarlier`.
+    [[nodiscard]] qint64 kindSinceMs() const { return std::max(startMs, kindChangedMs); }
+    [[nodiscard]] bool kindBeganEarlier() const { return hasChangedKind() ? kindChangedEarlier : beganEarlier; }
+    [[nodiscard]] bool hasChangedKind() const { return kindChangedMs > startMs; }
+    /// Whether it looks fine again. Kafka deletes messages every five minutes by default, so a shorter time without a
+    /// loss says nothing.
+    [[nodiscard]] bool isRecovering() const {
+        constexpr qint64 kLossesApartMs = 6 * 60'000LL;
+        return recoveringSinceMs > 0 && (kind != Kind::Expired || fineForMs > kLossesApartMs);
+    }
 };
 
 /// The word for programs and for the database, such as "brokers-down". Rules have the same names.

@@ -33,6 +33,7 @@ QJsonObject problemJson(const Problem& problem, const timeline::Timeline& timeli
                      {u"cause"_s, problem.cause.isEmpty() ? QJsonValue() : problem.cause},
                      {u"start"_s, isoTimeOf(problem.startMs)},
                      {u"beganEarlier"_s, problem.beganEarlier},
+                     {u"kindSince"_s, isoTimeOf(problem.kindSinceMs())},
                      {u"recovering"_s, problem.recoveringSinceMs > 0},
                      {u"end"_s, problem.isOpen() ? QJsonValue() : isoTimeOf(problem.endMs)},
                      {u"endedEarlier"_s, problem.endedEarlier}};

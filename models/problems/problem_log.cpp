@@ -35,8 +35,6 @@ ProblemKey problemKeyOf(const Problem& problem) {
 
 struct OpenProblem {
     Problem problem = {};
-    qint64 fineAtMs = 0;  ///< The last report that it looks fine.
-    qint64 fineForMs = 0; ///< The watched part of its recovery.
     int returns = 0;      ///< How often it has come back.
     bool isSaved = false;
 
@@ -45,13 +43,13 @@ struct OpenProblem {
         constexpr qint64 kPartOfDuration = 10;
         const KindSpec::Recovery time = specOf(problem.kind).recovery;
         const qint64 forDurationMs = (problem.recoveringSinceMs - problem.startMs) / kPartOfDuration;
-        return fineForMs >= std::min(std::max(time.leastMs * (1 + returns), forDurationMs), time.mostMs);
+        return problem.fineForMs >= std::min(std::max(time.leastMs * (1 + returns), forDurationMs), time.mostMs);
     }
 };
 
 void shiftProblem(Problem& problem, qint64 byMs) {
-    for (qint64* time :
-         {&problem.startMs, &problem.seenMs, &problem.recoveringSinceMs, &problem.endMs, &problem.mutedUntilMs}) {
+    for (qint64* time : {&problem.startMs, &problem.kindChangedMs, &problem.seenMs, &problem.recoveringSinceMs,
+                         &problem.fineAtMs, &problem.endMs, &problem.mutedUntilMs}) {
         if (*time != 0 && *time != Problem::kUntilItChanges)
             *time += byMs;
     }
@@ -82,11 +80,18 @@ qint64 subscribedMuteMs(const Problem& problem, const QList<Subscription>& subsc
     return untilMs;
 }
 
-/// When a problem became what is `seen` now. The diagnosis dates a standstill by its offsets, which stand still both
-/// in a stop and in the stall that follows it. Other findings may reach back across the last kind.
-qint64 kindChangeMs(const Problem& before, const Problem& seen) {
-    const bool isStandstill = seen.kind == Problem::Kind::Stalled || seen.kind == Problem::Kind::Stopped;
-    return isStandstill && before.kind != Problem::Kind::Stopped && seen.startMs > 0 ? seen.startMs : before.seenMs;
+/// Notes in `record` when the problem `before` became what is `seen` now. The diagnosis dates a standstill by its
+/// offsets, which stand still both in a stop and in the stall that follows it. Other findings may reach back across the
+/// last kind.
+void dateChangeOfKind(Problem& record, const Problem& before, const Problem& seen) {
+    if (seen.kindChangedMs > 0) {
+        record.kindChangedMs = seen.kindChangedMs;
+        record.kindChangedEarlier = seen.kindChangedEarlier;
+        return;
+    }
+    const bool isDated = specOf(seen.kind).isStandstill && before.kind != Problem::Kind::Stopped && seen.startMs > 0;
+    record.kindChangedMs = isDated ? seen.startMs : before.seenMs;
+    record.kindChangedEarlier = isDated && seen.beganEarlier;
 }
 
 /// Whether both were there at the same time. One that lasted until Samsa began to watch took a while to be seen again.
@@ -99,13 +104,22 @@ bool isSameProblem(const Problem& record, const Problem& past) {
 
 /// Returns whether the record has changed.
 bool backdate(Problem& record, const Problem& past) {
+    const Problem before = record;
     const bool hasWatchedStart = !record.beganEarlier && !past.isOpen();
-    if (past.startMs >= record.startMs || hasWatchedStart)
-        return false;
-    record.startMs = past.startMs;
-    record.beganEarlier = past.beganEarlier;
-    record.isReconstructed = true;
-    return true;
+    if (past.startMs < record.startMs && !hasWatchedStart) {
+        record.startMs = past.startMs;
+        record.beganEarlier = past.beganEarlier;
+        record.isReconstructed = true;
+    }
+    if (before.hasChangedKind() ? before.kindChangedEarlier : record.startMs < before.startMs) {
+        // Polls and the past may disagree on whether the members of a standstill had left.
+        const bool isAlike =
+            past.kind == record.kind || (specOf(past.kind).isStandstill && specOf(record.kind).isStandstill);
+        const Problem& dating = isAlike && past.kindSinceMs() < before.kindSinceMs() ? past : before;
+        record.kindChangedMs = dating.kindSinceMs() > record.startMs ? dating.kindSinceMs() : 0;
+        record.kindChangedEarlier = record.hasChangedKind() && dating.kindBeganEarlier();
+    }
+    return record != before;
 }
 
 } // namespace
@@ -115,8 +129,8 @@ struct ProblemLog::Private {
     void write(const QList<Problem>& problems) const {
         if (!history || isReading || problems.isEmpty())
             return;
-        const auto job = [cluster = cluster, problems, changes = kindChanges](store::Connection& connection) {
-            return writeProblems(connection, cluster, problems, changes);
+        const auto job = [cluster = cluster, problems](store::Connection& connection) {
+            return writeProblems(connection, cluster, problems);
         };
         history->write(cluster, job);
     }
@@ -181,7 +195,7 @@ struct ProblemLog::Private {
             seen.kind != problem.kind || seen.cause != problem.cause || seen.isSevere != problem.isSevere;
         const bool hasLostMore = seen.kind == Problem::Kind::Expired && seen.amount > problem.amount;
         if (seen.kind != problem.kind) {
-            kindChanges.insert(problem.id, kindChangeMs(problem, seen));
+            dateChangeOfKind(problem, problem, seen);
             if (problem.mutedUntilMs == Problem::kUntilItChanges)
                 problem.mutedUntilMs = 0;
         }
@@ -221,10 +235,10 @@ struct ProblemLog::Private {
 
     void finish(const ProblemKey& key, qint64 endMs) {
         Problem problem = open.extract(key).mapped().problem;
-        kindChanges.remove(problem.id);
         problem.endMs = std::max(endMs, problem.startMs);
+        problem.kindChangedMs = std::min(problem.kindChangedMs, problem.endMs);
         problem.endedEarlier = endMs - problem.seenMs > kReportGapMs;
-        problem.recoveringSinceMs = 0;
+        problem.recoveringSinceMs = problem.fineAtMs = problem.fineForMs = 0;
         ended.append(problem);
         if (ended.size() > kEndedProblemsMax)
             ended.removeFirst();
@@ -283,9 +297,8 @@ struct ProblemLog::Private {
     }
 
     /// Joins the saved problems with those that were reported while they were being read.
-    void merge(const QList<Problem>& saved, const KindChanges& savedChanges) {
+    void merge(const QList<Problem>& saved) {
         isReading = false;
-        kindChanges.insert(savedChanges);
         const QList<Problem> endedMeanwhile = std::exchange(ended, {});
         QSet<qint64> savedIds;
         for (const Problem& old : saved) {
@@ -298,8 +311,12 @@ struct ProblemLog::Private {
             const auto [place, isOnlySaved] = open.try_emplace(problemKeyOf(old), OpenProblem{.problem = old});
             place->second.isSaved = isOnlySaved;
             Problem& problem = place->second.problem;
-            if (problem.kind != old.kind)
-                kindChanges.insert(old.id, kindChangeMs(old, problem));
+            if (problem.kind != old.kind) {
+                dateChangeOfKind(problem, old, problem);
+            } else {
+                problem.kindChangedMs = old.kindChangedMs;
+                problem.kindChangedEarlier = old.kindChangedEarlier;
+            }
             problem.id = old.id;
             problem.startMs = old.startMs;
             problem.beganEarlier = old.beganEarlier;
@@ -328,7 +345,6 @@ struct ProblemLog::Private {
     ProblemLog* owner = nullptr;
     std::map<ProblemKey, OpenProblem> open = {};
     QList<Problem> ended = {}; ///< In the order in which they ended.
-    KindChanges kindChanges = {};
     QList<Subscription> subscriptions = {};
     QMap<Problem::Kind, QList<Unchecked>> unchecked = {};
     std::shared_ptr<series::History> history = {};
@@ -355,16 +371,11 @@ void ProblemLog::attach(const std::shared_ptr<series::History>& history, const Q
     m_private->cluster = cluster;
     m_private->announcedId = m_private->lastId;
     m_private->isReading = true;
-    using Saved = std::pair<QList<Problem>, KindChanges>;
-    const auto read = [cluster](store::Connection& connection) -> Result<Saved> {
-        const auto problems = TRY(readProblems(connection, cluster));
-        const auto changes = TRY(readKindChanges(connection, cluster));
-        return Saved(problems, changes);
-    };
+    using Saved = QList<Problem>;
+    const auto read = [cluster](store::Connection& connection) { return readProblems(connection, cluster); };
     const auto take = [this, attachment = ++m_private->attachment](const Result<Saved>& saved) {
-        const auto [problems, changes] = saved.value_or(Saved());
         if (attachment == m_private->attachment)
-            m_private->merge(problems, changes);
+            m_private->merge(saved.value_or(Saved()));
     };
     task::then(history->database()->run<Saved>(read), this, take);
 }
@@ -398,13 +409,13 @@ void ProblemLog::reportFine(Problem::Kind kind, const QString& subject, qint64 n
     if (known == m_private->open.end())
         return;
     OpenProblem& entry = known->second;
-    const qint64 stepMs = nowMs - std::exchange(entry.fineAtMs, nowMs);
+    const qint64 stepMs = nowMs - std::exchange(entry.problem.fineAtMs, nowMs);
     if (entry.problem.recoveringSinceMs == 0) {
         entry.problem.recoveringSinceMs = nowMs;
-        entry.fineForMs = 0;
+        entry.problem.fineForMs = 0;
         m_private->save(entry);
     } else if (stepMs > 0 && stepMs <= kReportGapMs) {
-        entry.fineForMs += stepMs;
+        entry.problem.fineForMs += stepMs;
     }
     if (entry.hasRecovered())
         m_private->finish(key, entry.problem.recoveringSinceMs);
@@ -440,16 +451,13 @@ void ProblemLog::takePast(const Problem& past) {
 void ProblemLog::shift(qint64 byMs, qint64 nowMs) {
     for (auto& [key, entry] : m_private->open) {
         shiftProblem(entry.problem, byMs);
-        entry.fineAtMs += byMs;
         entry.isSaved = false;
     }
-    for (qint64& changedMs : m_private->kindChanges)
-        changedMs += byMs;
     QList<Problem> cut;
     for (Problem& problem : m_private->ended) {
         if (std::max(problem.seenMs, problem.endMs) <= nowMs)
             continue;
-        for (qint64* time : {&problem.startMs, &problem.seenMs, &problem.endMs})
+        for (qint64* time : {&problem.startMs, &problem.kindChangedMs, &problem.seenMs, &problem.endMs})
             *time = std::min(*time, nowMs);
         cut.append(problem);
     }
@@ -500,7 +508,7 @@ QList<Subscription> ProblemLog::subscriptionsTo(Problem::Kind kind) const {
 qint64 ProblemLog::concernsSinceMs(const Subscription& subscription, const Problem& problem) const {
     if (!subscription.covers(problem))
         return 0;
-    return subscription.isSelective() ? problem.overLimitSinceMs.value(subscription.id) : kindSinceMs(problem);
+    return subscription.isSelective() ? problem.overLimitSinceMs.value(subscription.id) : problem.kindSinceMs();
 }
 
 void ProblemLog::setUnchecked(Problem::Kind kind, const QList<Unchecked>& unchecked) {
@@ -560,10 +568,6 @@ QList<Problem> ProblemLog::ended(qint64 fromMs, qint64 toMs) const {
 const Problem* ProblemLog::find(Problem::Kind kind, const QString& subject) const {
     const auto known = m_private->open.find(problemKeyOf(kind, subject));
     return known == m_private->open.end() ? nullptr : &known->second.problem;
-}
-
-qint64 ProblemLog::kindSinceMs(const Problem& problem) const {
-    return std::max(problem.startMs, m_private->kindChanges.value(problem.id));
 }
 
 const Problem* ProblemLog::findEnded(Problem::Kind kind, const QString& subject) const {

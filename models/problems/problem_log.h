@@ -31,7 +31,7 @@ public:
 
     /// The problem is there now. This opens a record, or updates the open one of the same kind and subject, which keeps
     /// its ID and start. The log itself sets the ID, `seenMs` and the end, and takes the start and the muting only for
-    /// a new record. A start of 0 means now.
+    /// a new record. A start of 0 means now. It dates a change of kind itself, unless `seen` does.
     void report(const Problem& seen, qint64 nowMs);
     /// The subject was seen to be fine. Its problem ends when that has lasted. Report nothing while it is unknown.
     void reportFine(Problem::Kind kind, const QString& subject, qint64 nowMs);
@@ -74,8 +74,6 @@ public:
     [[nodiscard]] const Problem* find(Problem::Kind kind, const QString& subject) const;
     /// The same for the problem that ended last.
     [[nodiscard]] const Problem* findEnded(Problem::Kind kind, const QString& subject) const;
-    /// Since when an open problem has been of its present kind.
-    [[nodiscard]] qint64 kindSinceMs(const Problem& problem) const;
 
 signals:
     void began(const models::problems::Problem& problem);

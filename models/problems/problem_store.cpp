@@ -10,7 +10,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-QString storedProblem(const Problem& problem, qint64 kindChangedMs) {
+QString storedProblem(const Problem& problem) {
     QJsonArray partitions;
     for (const auto& partition : problem.partitions)
         partitions.append(QJsonArray{partition.topic, partition.partition});
@@ -25,7 +25,8 @@ QString storedProblem(const Problem& problem, qint64 kindChangedMs) {
                            {u"cause"_s, problem.cause},
                            {u"severe"_s, problem.isSevere},
                            {u"startMs"_s, problem.startMs},
-                           {u"kindChangedMs"_s, kindChangedMs},
+                           {u"kindChangedMs"_s, problem.kindChangedMs},
+                           {u"kindChangedEarlier"_s, problem.kindChangedEarlier},
                            {u"beganEarlier"_s, problem.beganEarlier},
                            {u"seenMs"_s, problem.seenMs},
                            {u"recoveringSinceMs"_s, problem.recoveringSinceMs},
@@ -57,6 +58,8 @@ std::optional<Problem> restoredProblem(qint64 id, qint64 endMs, const QString& s
                     .endMs = endMs,
                     .endedEarlier = data[u"endedEarlier"].toBool(),
                     .isReconstructed = data[u"reconstructed"].toBool(),
+                    .kindChangedMs = data[u"kindChangedMs"].toInteger(),
+                    .kindChangedEarlier = data[u"kindChangedEarlier"].toBool(),
                     .mutedUntilMs = data[u"mutedUntilMs"].toInteger(),
                     .amount = data[u"amount"].toDouble()};
     if (data[u"spansBreak"].toBool())
@@ -83,11 +86,10 @@ Result<QList<Problem>> selectProblems(store::Connection& connection, const char*
 
 } // namespace
 
-Result<void> writeProblems(store::Connection& connection, const QString& cluster, const QList<Problem>& problems,
-                           const KindChanges& changes) {
+Result<void> writeProblems(store::Connection& connection, const QString& cluster, const QList<Problem>& problems) {
     QList<QList<QVariant>> rows;
     for (const Problem& problem : problems)
-        rows.append({cluster, problem.id, problem.endMs, storedProblem(problem, changes.value(problem.id))});
+        rows.append({cluster, problem.id, problem.endMs, storedProblem(problem)});
     return connection.transaction([&](store::Connection& inside) {
         return inside.executeEach("INSERT OR REPLACE INTO problem(cluster, id, end_ms, data) VALUES(?,?,?,?)", rows);
     });
@@ -95,17 +97,6 @@ Result<void> writeProblems(store::Connection& connection, const QString& cluster
 
 Result<void> deleteProblem(store::Connection& connection, const QString& cluster, qint64 id) {
     return connection.execute("DELETE FROM problem WHERE cluster=? AND id=?", {cluster, id});
-}
-
-Result<KindChanges> readKindChanges(store::Connection& connection, const QString& cluster) {
-    const auto rows = TRY(connection.query("SELECT id, data FROM problem WHERE cluster=? AND end_ms=0", {cluster}));
-    KindChanges changes;
-    for (const auto& row : rows) {
-        const QJsonObject data = QJsonDocument::fromJson(row[1].toString().toUtf8()).object();
-        if (const qint64 changedMs = data[u"kindChangedMs"].toInteger(); changedMs > 0)
-            changes.insert(row[0].toLongLong(), changedMs);
-    }
-    return changes;
 }
 
 Result<QList<Problem>> readOpenProblems(store::Connection& connection, const QString& cluster) {

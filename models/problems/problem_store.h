@@ -4,21 +4,14 @@
 #include "models/problems/problem.h"
 #include "models/store/database.h"
 
-#include <QHash>
-
 namespace models::problems {
 
 /// Of the problems that have ended, a cluster keeps this many.
 inline constexpr qsizetype kEndedProblemsMax = 5000;
 
-/// When each open problem that has changed its kind last did so, by its ID.
-using KindChanges = QHash<qint64, qint64>;
-
 /// Adds the problems, or replaces those with the same IDs.
-Result<void> writeProblems(store::Connection& connection, const QString& cluster, const QList<Problem>& problems,
-                           const KindChanges& changes = {});
+Result<void> writeProblems(store::Connection& connection, const QString& cluster, const QList<Problem>& problems);
 Result<void> deleteProblem(store::Connection& connection, const QString& cluster, qint64 id);
-Result<KindChanges> readKindChanges(store::Connection& connection, const QString& cluster);
 Result<QList<Problem>> readOpenProblems(store::Connection& connection, const QString& cluster);
 /// Deletes the oldest problems beyond the limit, and returns the others, by their ends. It leaves out the kinds that
 /// only a newer Samsa knows.

@@ -27,8 +27,9 @@ struct ProblemRow {
     QString label = {};     ///< "Stalled"
     QString sentence = {};  ///< "Group billing is stalled."
     QStringList names = {}; ///< The words of the sentence that are shown in bold.
-    qint64 sinceMs = 0;     ///< It is 0 in a row for several problems.
-    bool beganEarlier = false;
+    qint64 sinceMs = 0;     ///< The problem's start. It is 0 in a row for several problems, like the next.
+    qint64 kindSinceMs = 0; ///< Since when the label has been true.
+    bool beganEarlier = false; ///< The label was true before that, when Samsa was not watching.
     problems::Button button = {};
     QString badge = {};         ///< The problems of this kind at the button's place, as a count: "2 stalled".
     QList<qint64> records = {}; ///< Their IDs, by which ProblemLog::mute() takes them.

@@ -16,13 +16,6 @@ using problems::Problem;
 
 namespace {
 
-/// Kafka deletes messages every five minutes by default, so a shorter time without a loss says nothing.
-bool isRecovering(const Problem& problem, qint64 nowMs) {
-    constexpr qint64 kLossesApartMs = 6 * 60'000LL;
-    return problem.recoveringSinceMs > 0 &&
-           (problem.kind != Problem::Kind::Expired || nowMs - problem.recoveringSinceMs > kLossesApartMs);
-}
-
 /// "14:03", with the day if that is not today.
 QString minuteText(qint64 timeMs, qint64 nowMs) {
     const QDateTime time = zone::at(timeMs);
@@ -49,7 +42,7 @@ QString sentenceOfRecord(const Problem& problem, const RowSource& source) {
     constexpr qint64 kSeenRecentlyMs = 5 * 60'000LL;
     if (problem.kind == Problem::Kind::Expired) // The messages stay lost, whatever the group does now.
         return sentenceOf(problem);
-    if (isRecovering(problem, source.nowMs))
+    if (problem.isRecovering())
         return Text::tr("%1 It looks fine now, and Samsa is checking that it stays that way.").arg(sentenceOf(problem));
     // Some judges go on without Kafka, and have just seen their problems.
     constexpr qint64 kJustSeenMs = 5000;
@@ -102,7 +95,7 @@ QString patternOfFinding(const diagnosis::Finding& finding) {
 
 /// It is empty unless the group's diagnosis is alarming now, or says that it is catching up.
 QString sentenceOfDiagnosis(const Problem& problem, const RowSource& source) {
-    if (!problem.isOfProgress() || !source.diagnosisOf || isRecovering(problem, source.nowMs))
+    if (!problem.isOfProgress() || !source.diagnosisOf || problem.isRecovering())
         return {};
     const auto diagnosis = source.diagnosisOf(problem.subject);
     const diagnosis::Finding& finding = diagnosis->progress();
@@ -127,7 +120,8 @@ ProblemRow rowOfOne(const Problem& problem, const RowSource& source) {
                    .sentence = sentenceOfDiagnosis(problem, source),
                    .names = boldNamesOf(problem),
                    .sinceMs = problem.startMs,
-                   .beganEarlier = problem.beganEarlier,
+                   .kindSinceMs = problem.kindSinceMs(),
+                   .beganEarlier = problem.kindBeganEarlier(),
                    .button = buttonOf(problem)};
     if (row.sentence.isEmpty())
         row.sentence = sentenceOfRecord(problem, source);
@@ -241,7 +235,7 @@ ProblemRow rowOfSeveralKinds(const QList<Problem>& muted) {
 QList<ProblemRow> rowsOf(const QList<Problem>& problems, const RowSource& source) {
     QMap<Problem::Kind, QList<Problem>> active, recovering;
     for (const Problem& problem : problems)
-        (isRecovering(problem, source.nowMs) ? recovering : active)[problem.kind].append(problem);
+        (problem.isRecovering() ? recovering : active)[problem.kind].append(problem);
     QList<ProblemRow> rows;
     for (const KindSpec& spec : problems::allKinds())
         rows += rowsOfKind(spec, active.value(spec.kind), source);
@@ -259,7 +253,7 @@ ProblemRow rowOfMuted(const QList<Problem>& muted, const RowSource& source) {
     row.isSevere = false;
     row.label = Text::tr("Muted");
     row.sentence += u' ' + sentenceOfMuting(muted, source.nowMs);
-    row.sinceMs = 0;
+    row.sinceMs = row.kindSinceMs = 0;
     return row;
 }
 

@@ -1,5 +1,6 @@
 #include "ui/groups/event_lanes.h"
 
+#include "models/problems/time_bounds.h"
 #include "ui/charts/time_chart.h"
 #include "ui/theme/style.h"
 #include "ui/theme/text_line.h"
@@ -79,8 +80,10 @@ void paintEventSign(QPainter* painter, const theme::Theme& t, const QPointF& cen
 }
 
 QString startText(const GroupEvent& event, qint64 nowMs) {
-    const QString time = charts::minuteLabel(event.timeMs, nowMs);
-    return event.beganEarlier ? EventLanes::tr("before %1").arg(time) : time;
+    if (!event.beganEarlier)
+        return charts::minuteLabel(event.timeMs, nowMs);
+    return EventLanes::tr("before %1")
+        .arg(charts::minuteLabel(models::problems::roundedUpToMinute(event.timeMs), nowMs));
 }
 
 EventLanes::EventLanes(const charts::TimeChart* chart, charts::TimeAxis* axis, QWidget* parent)

@@ -4,6 +4,7 @@
 #include "models/base/format.h"
 #include "models/client/admin_types.h"
 #include "models/groups/group_table_model.h"
+#include "models/problems/time_bounds.h"
 #include "ui/charts/chart_points.h"
 #include "ui/widgets/doubt.h"
 
@@ -59,7 +60,8 @@ QString stuckPattern(const models::messages::Difference& difference) {
 
 QString stuckHeadline(const models::activity::Headline& headline, const models::client::TopicPartition& partition,
                       const models::messages::Difference& difference, qint64 nowMs) {
-    const QString time = charts::minuteLabel(headline.sinceMs, nowMs);
+    const qint64 latestMs = std::min(models::problems::roundedUpToMinute(headline.sinceMs), nowMs);
+    const QString time = charts::minuteLabel(headline.beganEarlier ? latestMs : headline.sinceMs, nowMs);
     return stuckPattern(difference)
         .arg(headline.beganEarlier ? GroupHeadlineCard::tr("at least %1").arg(time) : time, partitionName(partition));
 }

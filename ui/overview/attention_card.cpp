@@ -1,5 +1,6 @@
 #include "ui/overview/attention_card.h"
 
+#include "models/problems/time_bounds.h"
 #include "ui/overview/sentences.h"
 #include "ui/shell/pieces.h"
 #include "ui/theme/icons.h"
@@ -334,7 +335,8 @@ void AttentionCard::refreshTimes() {
         if (!hasStart)
             continue;
         const shell::Problem& problem = m_shown[i];
-        const QString start = timeText(problem.sinceMs, m_nowMs);
+        const QString start = timeText(
+            problem.beganEarlier ? models::problems::roundedUpToMinute(problem.sinceMs) : problem.sinceMs, m_nowMs);
         duration->set(minutesText(m_nowMs - problem.sinceMs),
                       problem.beganEarlier ? tr("It began before %1, when Samsa was not watching.").arg(start)
                                            : QString());

@@ -3,6 +3,7 @@
 #include "models/base/time_zone.h"
 #include "models/inventory/change_words.h"
 #include "models/problems/problem_log.h"
+#include "models/problems/time_bounds.h"
 #include "models/series/past_view.h"
 #include "ui/charts/time_axis.h"
 #include "ui/overview/problem_lane.h"
@@ -17,6 +18,7 @@
 
 namespace ui::overview {
 
+using models::problems::roundedUpToMinute;
 using models::timeline::ClusterChange;
 using widgets::PlainLabel;
 
@@ -38,8 +40,20 @@ QString timesText(qint64 fromMs, qint64 toMs, qint64 nowMs) {
     return QStringLiteral("%1\u2013%2").arg(start, timeText(toMs, fromMs));
 }
 
+/// The time for which the problem's label was true.
+QString timesText(const models::problems::Problem& problem, qint64 nowMs) {
+    const qint64 toMs = problem.endedEarlier ? roundedUpToMinute(problem.endMs) : problem.endMs;
+    const qint64 fromMs = problem.kindBeganEarlier() ? roundedUpToMinute(problem.kindSinceMs()) : problem.kindSinceMs();
+    return timesText(std::min(fromMs, toMs), toMs, nowMs);
+}
+
+QString timesText(const ClusterChange& change, qint64 nowMs) {
+    const bool isInOneMinute = timeText(change.fromMs, nowMs) == timeText(change.toMs, nowMs);
+    return timesText(change.fromMs, isInOneMinute ? change.toMs : roundedUpToMinute(change.toMs), nowMs);
+}
+
 qint64 sortTimeOf(const models::problems::Problem& problem) {
-    return problem.startMs;
+    return problem.kindSinceMs();
 }
 
 qint64 sortTimeOf(const ClusterChange& change) {
@@ -176,8 +190,11 @@ void HappenedCard::fill(const Row& row, const models::problems::Problem& problem
     row.label->setText(labelOf(problem));
     row.sentence->set(sentenceOf(problem), namesOf(problem), m_names);
     row.undo->hide();
-    row.times->set(timesText(problem.startMs, problem.endMs, m_todayMs), doubtAboutTimes(problem));
-    row.times->setToolTip({});
+    row.times->set(timesText(problem, m_todayMs), doubtAboutTimes(problem));
+    row.times->setToolTip(
+        problem.hasChangedKind()
+            ? tr("Before that, the group had another problem from %1 on.").arg(timeText(problem.startMs, m_todayMs))
+            : QString());
 }
 
 void HappenedCard::fill(const Row& row, const ClusterChange& change) {
@@ -187,7 +204,7 @@ void HappenedCard::fill(const Row& row, const ClusterChange& change) {
     row.sentence->set(sentence, inventory::namesOf(change), m_names);
     row.undo->setVisible(change.canUndo);
     row.undo->setAccessibleDescription(sentence);
-    row.times->set(timesText(change.fromMs, change.toMs, m_todayMs), doubtAboutTimes(change, m_todayMs));
+    row.times->set(timesText(change, m_todayMs), doubtAboutTimes(change, m_todayMs));
     row.times->setToolTip(inventory::originOf(change, m_todayMs));
 }
 

@@ -15,7 +15,7 @@ shell::Problem problemOfRow(const QString& cluster, const models::watch::Problem
             .label = row.label,
             .sentence = row.sentence,
             .names = row.names,
-            .sinceMs = row.sinceMs,
+            .sinceMs = row.kindSinceMs,
             .button = row.button.text,
             .place = {cluster, place.page, place.name, place.view},
             .badge = row.badge,

@@ -32,9 +32,9 @@ QString doubtAboutPeriod(const Stretch& period, const QList<Stretch>& watched, c
 }
 
 QString doubtAboutTimes(const models::problems::Problem& problem) {
-    if (problem.beganEarlier && problem.endedEarlier)
+    if (problem.kindBeganEarlier() && problem.endedEarlier)
         return Text::tr("It began and ended earlier, while Samsa was not watching.");
-    if (problem.beganEarlier)
+    if (problem.kindBeganEarlier())
         return Text::tr("It began earlier, while Samsa was not watching.");
     return problem.endedEarlier ? Text::tr("It ended earlier, while Samsa was not watching.") : QString();
 }

@@ -63,6 +63,7 @@ private slots:
         QCOMPARE(stateReport(*m_monitor, m_cluster->nowMs)[u"problems"][0].toObject(), problem);
         QCOMPARE(after(1800, [this](int seconds) { reader().member = seconds % 60 < 20 ? 2 + seconds / 60 : 0; }), u"");
         QCOMPARE(m_cluster->records(), u"stalled a");
+        QVERIFY(!m_cluster->openProblem().hasChangedKind()); // What looked like a stop was the loop's first pause.
         restart();
         QCOMPARE(after(60), u"");
         reader().speed = reader().member = 1000;
@@ -70,6 +71,22 @@ private slots:
         QCOMPARE(lastEvent()[u"problem"][u"id"], problem[u"id"]);
         QCOMPARE(lastEvent()[u"problem"][u"start"], problem[u"start"]);
         QVERIFY(lastEvent()[u"problem"][u"end"].isString());
+    }
+
+    void whatWasFiringBeforeABreakIsUnknownUntilItIsChecked() {
+        reader().speed = 0;
+        QCOMPARE(after(300), u"firing stalled a");
+        const auto stalled = [this] { return m_monitor->rules().value(defaultRule(Kind::Stalled).id()); };
+        for (const bool restarts : {true, false}) {
+            m_cluster->sleep(600);
+            if (restarts)
+                restart();
+            m_monitor->evaluate(m_cluster->nowMs);
+            QCOMPARE(stalled().status(), Status::Unknown);
+            QVERIFY2(!stalled().text().contains(u"is stalled"), qPrintable(stalled().text()));
+            QCOMPARE(after(300), u"");
+            QCOMPARE(stalled().status(), Status::Firing);
+        }
     }
 
     void theRulesTimeCountsFromTheProblemsStart() {
@@ -97,6 +114,11 @@ private slots:
         QCOMPARE(after(570), u"");
         QCOMPARE(m_cluster->records(), u"stopped a");
         QCOMPARE(after(60), u"firing stopped a");
+        const auto timeOf = [this](QStringView field) {
+            return QDateTime::fromString(lastEvent()[u"problem"][field].toString(), Qt::ISODate).toMSecsSinceEpoch();
+        };
+        QCOMPARE(timeOf(u"start"), m_cluster->openProblem().startMs);
+        QCOMPARE_GE(timeOf(u"kindSince"), m_cluster->nowMs - 630'000);
         reader().member = 2;
         QCOMPARE(after(660), u"");
         QCOMPARE(m_cluster->records(), u"behind a");

@@ -98,6 +98,50 @@ private slots:
         QVERIFY2(found.first().sentence.contains(u"perhaps more"), qPrintable(found.first().sentence));
     }
 
+    void aDiagnosisGivesTheCountOfTheRecord() {
+        using models::diagnosis::Cause;
+        Problem loss{.kind = Problem::Kind::Expired, .subject = m_name, .amount = 500, .partitions = {{m_name, 0}}};
+        const auto sentenceBeside = [&loss](qint64 counted) {
+            models::diagnosis::Diagnosis found;
+            if (counted > 0)
+                found.findings.prepend({.cause = Cause::Expired, .figures = {{u"lost"_s, counted}}});
+            addRecordedLoss(found, loss);
+            return found.first().sentence;
+        };
+        for (const qint64 counted : {0, 300, 500, 700}) {
+            QVERIFY2(sentenceBeside(counted).startsWith(u"About 500 "), qPrintable(sentenceBeside(counted)));
+            QCOMPARE(sentenceBeside(counted).contains(u"perhaps more"), counted > 500);
+        }
+        loss.beganEarlier = true;
+        QVERIFY(sentenceBeside(0).contains(u"perhaps more"));
+    }
+
+    void lossesThatThePastShowsLaterAreCountedOnce() {
+        using models::timeline::Jump;
+        JudgedCluster cluster;
+        cluster.readers[m_name].begin = 10'000;
+        cluster.readers[m_name].end = cluster.readers[m_name].committed = 20'000;
+        cluster.run(900);
+        models::timeline::Timeline timeline = *cluster.session.timeline();
+        models::problems::ProblemLog log;
+        models::diagnosis::LossJudge judge;
+        const auto lostWithJump = [&](int seconds, qint64 from) {
+            auto& jumps = timeline.groups[m_name].jumps;
+            jumps.append(
+                {Jump::Kind::Expired, JudgedCluster::kStartMs + seconds * 1000, {m_name, 0}, from, from + 100});
+            std::ranges::sort(jumps, {}, &Jump::timeMs);
+            for (int round = 0; round < 2; ++round)
+                judge.judge({timeline, log, cluster.nowMs}, *cluster.session.groups(), *cluster.session.topics());
+            return log.open().value(0).amount;
+        };
+        QCOMPARE(lostWithJump(60, 1000), 100);
+        timeline.resumedMs = JudgedCluster::kStartMs + 600'000;
+        QCOMPARE(lostWithJump(660, 5000), 200);
+        QCOMPARE(lostWithJump(480, 4000), 300);
+        QCOMPARE(lostWithJump(300, 3000), 400);
+        QCOMPARE(lostWithJump(720, 6000), 500);
+    }
+
     void aStallBeforeTheFirstCommitMayBeARareCommit() {
         JudgedCluster cluster;
         auto& reader = cluster.readers[m_name] = {.written = 0, .speed = 0};
@@ -235,9 +279,15 @@ private slots:
         };
         cluster.run(60);
         loseMessages();
+        cluster.run(300); // The next deletion may still come.
+        QVERIFY(!sentenceOf(*loss()).contains(u"no further loss since"));
+        cluster.sleep(600);
+        cluster.run(10);
+        QVERIFY(!sentenceOf(*loss()).contains(u"no further loss since"));
+        QVERIFY(std::ranges::none_of(models::watch::Watcher::of(&cluster.session)->attention().problems,
+                                     &models::watch::ProblemRow::isRecovering));
+        cluster.run(120);
         QVERIFY(sentenceOf(*loss()).contains(u"no further loss since"));
-        cluster.run(300);
-        QVERIFY(loss() != nullptr);
         reader.member = 2;
         cluster.run(150);
         QVERIFY(loss() == nullptr);

@@ -1,4 +1,5 @@
 // Plots that last from minutes to hours. Beside the cause, they check that a verdict stays once it has been reached.
+#include "models/base/format.h"
 #include "tests/models/diagnosis/plot.h"
 #include "tests/support/test_registry.h"
 
@@ -35,6 +36,21 @@ void startJob(Scene& scene) {
     scene.addPartitions({1, 1});
     scene.addMembers({100});
     scene.stop(0);
+}
+
+/// The consumer that startBlocked() has blocked gets on twice, for less time than `fail` takes, and then blocks again.
+void failAgainAndAgain(Scene& scene, const std::function<void()>& fail) {
+    for (int i = 0; i < 2; ++i) {
+        fail();
+        scene.partitions[0].poison = -1;
+        for (int passed = 0; passed < 420; passed += 5) {
+            const QString reason = scene.watch(5).first().figures[u"reason"].toString();
+            QVERIFY2(reason != u"periodic" && reason != u"commits-rarely", qPrintable(scene.last.headline()));
+        }
+        scene.partitions[0].poison = scene.partitions[0].end;
+    }
+    scene.forgetVerdicts();
+    scene.watch(70);
 }
 
 void runHourly(Scene& scene, int hours) {
@@ -225,6 +241,31 @@ const Plot kRhythms[] = {
          s.partitions[0].poison = s.partitions[0].end;
          s.watch(70);
      }},
+    {"crash loops are no rhythm", "stuck",
+     [](Scene& s) {
+         startBlocked(s, 1);
+         failAgainAndAgain(s, [&s] {
+             for (int i = 0; i < 24; ++i)
+                 restartAfter(s, 12, 8);
+         });
+     }},
+    {"stalls are no rhythm", "stuck",
+     [](Scene& s) {
+         startBlocked(s, 1);
+         failAgainAndAgain(s, [&s] { s.watch(480); });
+     }},
+    {"a member stays, and reads for five minutes in every twenty", "harmless",
+     [](Scene& s) {
+         s.addPartitions({2});
+         s.addMembers({100});
+         for (int i = 0; i < 5; ++i) {
+             s.consumers[0].speed = 100;
+             s.watch(300);
+             s.forgetVerdicts();
+             s.consumers[0].speed = 0;
+             s.watch(900);
+         }
+     }},
     {"rare messages are no rhythm", "no-members",
      [](Scene& s) {
          s.addPartitions({0});
@@ -374,6 +415,8 @@ const Plot kJumps[] = {
          const qint64 counted = s.last.first().figures[u"lost"].toInteger();
          QCOMPARE_GE(counted, s.lost - kCommitMax);
          QCOMPARE_LE(counted, s.lost * 11 / 10);
+         const QString since = models::format::dayAndClock(s.last.first().sinceMs, false);
+         QVERIFY2(s.last.headline().contains(since), qPrintable(s.last.headline()));
      }},
     {"retention goes on overtaking it while Samsa sleeps", "expired too-slow",
      [](Scene& s) {

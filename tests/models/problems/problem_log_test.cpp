@@ -172,7 +172,7 @@ private slots:
             log.attach(history, u"dev"_s);
             QTRY_VERIFY(!log.isReading());
             log.report({.kind = Problem::Kind::Behind, .subject = u"billing"_s}, kStartMs);
-            QCOMPARE(log.kindSinceMs(log.open().first()), kStartMs);
+            QCOMPARE(log.open().first().kindSinceMs(), kStartMs);
             log.report({.kind = Problem::Kind::Stopped, .subject = u"billing"_s, .startMs = stoppedMs},
                        stoppedMs + 90'000);
         }
@@ -180,7 +180,34 @@ private slots:
         log.attach(history, u"dev"_s);
         QTRY_VERIFY(!log.isReading());
         QCOMPARE(log.open().first().startMs, kStartMs);
-        QCOMPARE(log.kindSinceMs(log.open().first()), stoppedMs);
+        QCOMPARE(log.open().first().kindSinceMs(), stoppedMs);
+        log.reportGone(Problem::Kind::Stopped, u"billing"_s, stoppedMs + 120'000);
+        ProblemLog later;
+        later.attach(history, u"dev"_s);
+        QTRY_VERIFY(!later.isReading());
+        QCOMPARE(later.findEnded(Problem::Kind::Stopped, u"billing"_s)->kindSinceMs(), stoppedMs);
+    }
+
+    void thePastDatesAChangeOfKind() {
+        const qint64 stoppedMs = kStartMs + 600'000, resumedMs = kStartMs + 900'000;
+        for (const bool sawItSlow : {false, true}) {
+            ProblemLog log;
+            if (sawItSlow)
+                log.report({.kind = Problem::Kind::Behind, .subject = u"billing"_s}, kStartMs);
+            Problem stop{
+                .kind = Problem::Kind::Stopped, .subject = u"billing"_s, .startMs = resumedMs, .beganEarlier = true};
+            log.report(stop, resumedMs + 20'000);
+            QVERIFY(log.open().first().kindBeganEarlier());
+            stop.startMs = kStartMs;
+            stop.beganEarlier = false;
+            stop.kindChangedMs = stoppedMs;
+            stop.seenMs = resumedMs;
+            log.takePast(stop);
+            const Problem record = log.open().first();
+            QCOMPARE(record.startMs, kStartMs);
+            QCOMPARE(record.kindSinceMs(), stoppedMs);
+            QVERIFY(!record.kindBeganEarlier());
+        }
     }
 
     void commandsReadTheProblemsOfAWatcherThatHasNotLongStopped() {

@@ -131,11 +131,13 @@ private slots:
         cluster.log().reportFine(Kind::Stalled, u"recovered"_s, cluster.nowMs);
         cluster.log().reportFine(Kind::Expired, u"slow"_s, cluster.nowMs);
         const auto rowsAfter = [&](qint64 minutes) {
-            return models::watch::attentionOf(cluster.log(), cluster.nowMs + minutes * 60'000).problems;
+            for (qint64 i = 0; i < minutes; ++i)
+                cluster.log().reportFine(Kind::Expired, u"slow"_s, cluster.nowMs += 60'000);
+            return models::watch::attentionOf(cluster.log(), cluster.nowMs).problems;
         };
         QCOMPARE(rowsAfter(0)[0].sentence, u"3 groups are stalled, and a is furthest behind."_s);
         QVERIFY(rowsAfter(5)[1].kind == Kind::Expired); // The next deletion may still come.
-        const auto rows = rowsAfter(7);
+        const auto rows = rowsAfter(2);
         QCOMPARE(rows.size(), 4);
         QVERIFY(rows[1].kind == Kind::Stopped);
         QVERIFY(rows[2].isRecovering && rows[2].sentence.startsWith(u"Group recovered was stalled."));

@@ -323,6 +323,16 @@ private slots:
         QCOMPARE(lanes->marks().first().text, u"Skipped +2"_s);
     }
 
+    void anUpperBoundIsRoundedUp() {
+        constexpr qint64 kMinuteMs = 1'800'000'000'000;
+        const auto textAt = [](qint64 timeMs, bool beganEarlier) {
+            return ui::groups::startText({.timeMs = timeMs, .beganEarlier = beganEarlier}, kMinuteMs);
+        };
+        QCOMPARE(textAt(kMinuteMs + 30'000, false), textAt(kMinuteMs, false));
+        QCOMPARE(textAt(kMinuteMs + 30'000, true), u"before "_s + textAt(kMinuteMs + 60'000, false));
+        QCOMPARE(textAt(kMinuteMs, true), u"before "_s + textAt(kMinuteMs, false));
+    }
+
     void noEventsIsSaidOnlyOfAKnownPeriod() {
         using Knowledge = ui::groups::HappenedList::Knowledge;
         ui::groups::HappenedList list;

@@ -5,6 +5,7 @@
 #include "ui/charts/time_axis.h"
 #include "ui/overview/happened_card.h"
 #include "ui/overview/problem_lane.h"
+#include "ui/overview/problems.h"
 #include "ui/overview/sentences.h"
 #include "ui/widgets/button.h"
 #include "ui/widgets/doubt.h"
@@ -90,6 +91,39 @@ private slots:
                 [&wanted](const ClusterChange& change) { wanted = change.id; });
         buttons.first()->click();
         QCOMPARE(wanted, 7);
+    }
+
+    void timesFitTheLabelAndContainTheChange() {
+        using models::problems::Problem;
+        constexpr qint64 kMinute = 60'000;
+        const qint64 now = QDateTime::currentMSecsSinceEpoch();
+        const qint64 start = now - now % kMinute - 30 * kMinute;
+        models::problems::ProblemLog log;
+        log.report({.kind = Problem::Kind::Behind, .subject = u"billing"_s}, start);
+        log.report({.kind = Problem::Kind::Stopped, .subject = u"billing"_s, .startMs = start + 10 * kMinute},
+                   start + 14 * kMinute);
+        const auto open = ui::overview::attentionOf(u"shop"_s, models::watch::attentionOf(log, start + 14 * kMinute));
+        const qint64 shownSinceMs = open.problems.first().sinceMs;
+        log.reportGone(Problem::Kind::Stopped, u"billing"_s, start + 15 * kMinute);
+
+        const models::series::MetricsStore store;
+        ui::charts::TimeAxis axis;
+        axis.setDefaultSpan(kHour);
+        QAction allEvents(u"All events"_s);
+        ui::overview::HappenedCard card(&log, &store, &axis, &allEvents);
+        card.setChanges(std::make_shared<QList<models::timeline::ClusterChange>>(
+            1, models::timeline::ClusterChange{.items = {{u"refunds"_s}},
+                                               .fromMs = start + 30'000,
+                                               .toMs = start + 3 * kMinute + 30'000,
+                                               .wasWatched = false}));
+        card.show();
+        card.refresh();
+        const auto range = [&](int from, int to) {
+            return ui::overview::timeText(start + from * kMinute, now) + u'\u2013' +
+                   ui::overview::timeText(start + to * kMinute, start + from * kMinute);
+        };
+        QCOMPARE(texts(card).filter(u"\u2013"_s), (QStringList{range(10, 15), range(0, 4)}));
+        QCOMPARE(shownSinceMs, start + 10 * kMinute);
     }
 
     void aGapSplitsTheWatchedTime() {
