@@ -6,6 +6,7 @@
 #include "models/diagnosis/watched.h"
 #include "models/groups/group_table_model.h"
 #include "models/groups/one_look.h"
+#include "models/groups/past_look.h"
 #include "models/groups/protocol_tables.h"
 #include "models/groups/text.h"
 #include "models/operations/operation.h"
@@ -58,7 +59,19 @@ QList<Column> groupColumns() {
             {u"status"_s, Text::tr("Status")}};
 }
 
-PlainRow groupRow(const session::Group& group, const QList<problems::Problem>& watched, qint64 nowMs) {
+/// Of the groups whose IDs are wanted.
+QMap<QString, diagnosis::GroupStatus> statusesOf(const session::Observation& seen, const operations::Context& context,
+                                                 const std::function<bool(const QString&)>& isWanted) {
+    const auto watched = diagnosis::watchedProblems(context, seen.brokers->clusterId, seen.takenMs);
+    QMap<QString, diagnosis::GroupStatus> statuses;
+    for (const auto& group : seen.groups->groups)
+        if (isWanted(group.id))
+            statuses.insert(group.id, statusAtOneLook(group, watched, seen.takenMs));
+    settleByPast(statuses, seen, context);
+    return statuses;
+}
+
+PlainRow groupRow(const session::Group& group, const diagnosis::GroupStatus& status, qint64 nowMs) {
     // After an error, an empty list may only mean that it could not be read.
     const auto known = [&group](qsizetype count) { return countCell(group.error && count == 0 ? -1 : count); };
     const auto [type, protocol] = typeAndProtocol(group);
@@ -71,7 +84,7 @@ PlainRow groupRow(const session::Group& group, const QList<problems::Problem>& w
              known(group.partitions.size()),
              operations::figureCell(group.lagFigure()),
              operations::figureCell(group.timeLagFigure(nowMs), operations::Unit::Milliseconds),
-             statusCell(statusAtOneLook(group, watched, nowMs))}};
+             statusCell(status)}};
 }
 
 /// Says why a group's lag is not exact. Empty if there is nothing to explain.
@@ -112,13 +125,14 @@ Result<operations::Answer> listGroups(const operations::Arguments& arguments, op
     const auto seen = TRY(observer->observeGroups());
     operations::Section section{u"groups"_s, Text::tr("Groups"), {groupColumns()}, seen.groups->completeness};
     section.emptyText = Text::tr("No groups were found.");
-    const auto watched = diagnosis::watchedProblems(context, seen.brokers->clusterId, seen.takenMs);
+    const auto statuses = statusesOf(
+        seen, context, [&wildcard](const QString& id) { return wildcard.isEmpty() || matchesGlob(wildcard, id); });
     QStringList notes;
     bool anyLag = false;
     for (const auto& group : seen.groups->groups) {
-        if (!wildcard.isEmpty() && !matchesGlob(wildcard, group.id))
+        if (!statuses.contains(group.id))
             continue;
-        section.table.rows.append(groupRow(group, watched, seen.takenMs));
+        section.table.rows.append(groupRow(group, statuses[group.id], seen.takenMs));
         anyLag = anyLag || group.lag > 0;
         if (const QString note = lagNote(group); !note.isEmpty())
             notes.append(Text::tr("%1: %2").arg(group.id, note));
@@ -221,8 +235,8 @@ Result<operations::Answer> describeGroup(const operations::Arguments& arguments,
     const auto* group = seen.groups->find(id);
     if (group == nullptr)
         return whyMissing(id, seen.groups->completeness, context);
-    const auto watched = diagnosis::watchedProblems(context, seen.brokers->clusterId, seen.takenMs);
-    PlainTable summary{groupColumns(), {groupRow(*group, watched, seen.takenMs)}};
+    const auto statuses = statusesOf(seen, context, [&id](const QString& each) { return each == id; });
+    PlainTable summary{groupColumns(), {groupRow(*group, statuses[id], seen.takenMs)}};
     summary.columns << Column{u"assignor"_s, Text::tr("Assignor")} << Column{u"coordinator"_s, Text::tr("Coordinator")};
     summary.rows.first().cells << optionalCell(group->assignor)
                                << (group->coordinator < 0 ? operations::nullCell() : idCell(group->coordinator));

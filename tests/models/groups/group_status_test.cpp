@@ -2,7 +2,9 @@
 #include "models/diagnosis/watched.h"
 #include "models/groups/group_table_model.h"
 #include "models/groups/one_look.h"
+#include "models/groups/past_look.h"
 #include "models/problems/problem.h"
+#include "tests/models/diagnosis/scene.h"
 #include "tests/support/test_registry.h"
 
 #include <QTest>
@@ -107,6 +109,27 @@ private slots:
         QCOMPARE(labelWith({stall, loss}), u"stalled");
         partition.unreadSinceMs = kNowMs - 2000;
         QCOMPARE(labelWith({stall}), u"recovering");
+    }
+
+    void thePastTellsRareCommitsFromAStall() {
+        for (const bool stalls : {false, true}) {
+            models::diagnosis::test::Scene scene;
+            scene.addPartitions({2});
+            scene.addMembers({100}, 120'000);
+            scene.consumers[0].nextCommitMs = scene.nowMs + 60'000;
+            scene.watch(430);
+            scene.consumers[0].speed = stalls ? 0 : 100;
+            scene.watch(440);
+            auto past = *scene.recorder.timeline().groupOf(scene.shown.id);
+            past.partitions[0].pastEnds = scene.history().partitions[0].log.ends;
+            const auto statusWith = [&scene](const models::timeline::GroupRecord& record) {
+                return models::groups::fineStatusWithPast(scene.shown, record, scene.nowMs);
+            };
+            QVERIFY(!statusWith({}));
+            QCOMPARE(statusWith(past).has_value(), !stalls);
+            past.partitions[0].clearMs = scene.nowMs; // Timestamps in the future have hidden the backlog.
+            QVERIFY(!statusWith(past));
+        }
     }
 
     void aBriefDiagnosisKnowsWhatAWatcherHasRecorded() {
