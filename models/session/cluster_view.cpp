@@ -256,6 +256,8 @@ BrokersSnapshot ClusterView::brokers(qint64 monotonicNs) {
             if (partition.offline())
                 continue;
             ++byId[partition.leader].leaders;
+            if (built.topic.internal) // The brokers' rates add up to the cluster's, which leaves these out.
+                continue;
             Rates& sum = led[partition.leader];
             addKnown(sum.messages, built.rates[i].messages);
             addKnown(sum.bytes, built.rates[i].bytes);

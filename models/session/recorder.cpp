@@ -235,7 +235,8 @@ void Recorder::measure(const BrokersSnapshot& brokers, const TopicsSnapshot& top
             if (partition.offline() && partition.end < 0)
                 continue;
             logs.append(log);
-            ofBrokers[partition.leader].append(log);
+            if (!topic.internal)
+                ofBrokers[partition.leader].append(log);
         }
         if (logs.isEmpty())
             continue;

@@ -107,7 +107,6 @@ Sentence brokersSummary(const QList<BrokerFacts>& brokers, const models::session
 
 QString emptyTrafficText(const models::session::BrokersSnapshot* brokers, const models::session::TopicsSnapshot* topics,
                          bool bytes) {
-    using models::session::Broker;
     using models::session::Topic;
     if (brokers == nullptr || topics == nullptr)
         return Text::tr("Collecting data…");
@@ -125,7 +124,7 @@ QString emptyTrafficText(const models::session::BrokersSnapshot* brokers, const 
     };
     if (std::ranges::any_of(topics->topics, isAwaited))
         return Text::tr("Collecting data…");
-    if (std::ranges::any_of(brokers->brokers, [](const Broker& broker) { return broker.messagesPerSecond > 0; }))
+    if (std::ranges::any_of(topics->topics, [](const Topic& topic) { return topic.messagesPerSecond > 0; }))
         return Text::tr("Only internal topics have traffic at the moment.");
     return isLimited ? Text::tr("The topics that this login can see have no traffic at the moment.")
                      : Text::tr("No traffic at the moment.");

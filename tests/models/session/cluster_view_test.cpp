@@ -94,6 +94,24 @@ private slots:
         QCOMPARE(group.partitionPastEnd()->end, 10);
     }
 
+    void theBrokersRatesAddUpToTheClusters() {
+        const client::TopicPartition commits{u"__consumer_offsets"_qs, 0};
+        ClusterMetadata metadata = clusterOf({1}, 1, {1});
+        metadata.topics.append(metadata.topics.first());
+        metadata.topics.last().name = commits.topic;
+        metadata.topics.last().internal = true;
+        ClusterView view;
+        view.setMetadata(metadata, 1000);
+        hearFromAll(view);
+        for (qint64 second = 1; second <= 2; ++second) {
+            auto ends = offsets(1, 9 * second);
+            ends.append({commits, 8 * second, -1, std::nullopt});
+            view.setOffsets(ends, OffsetAt::Latest, second * kSecond, {second * 1000});
+        }
+        QCOMPARE(view.topics(2 * kSecond).messagesPerSecond, 9.0);
+        QCOMPARE(view.brokers(2 * kSecond).find(1)->messagesPerSecond, 9.0);
+    }
+
     void countsAndRates() {
         ClusterView view;
         view.setMetadata(clusterOf({1, 2, 3}, 6, {1, 2, 3}), 1000);

@@ -90,9 +90,11 @@ private slots:
             QCOMPARE(text(), QStringLiteral("Collecting data…"));
         }
         all.topics[0].messagesPerSecond = 0;
+        auto& commits = all.topics.emplaceBack();
+        commits.name = QStringLiteral("__consumer_offsets");
+        commits.messagesPerSecond = 8;
         QVERIFY(text().startsWith(u"Only internal topics"));
-        for (auto& broker : brokers.brokers)
-            broker.messagesPerSecond = 0;
+        commits.messagesPerSecond = 0;
         QCOMPARE(text(), QStringLiteral("No traffic at the moment."));
         QCOMPARE(text(true), QStringLiteral("Collecting data…"));
     }
