@@ -21,6 +21,7 @@ struct Recorder::Visit : Presence {
     bool isUnread = false;
     qint64 stillSinceMs = 0; ///< When an offset had last moved before.
     qint64 lagBefore = 0;
+    qint64 wentOnMs = 0; ///< When the consumer went on, if this reading has found the end of a stall.
     bool hasAdvanced = false;
     bool hasGoneBack = false;
     bool isReadingKnown = true; ///< It is known how much was read since the previous one.
@@ -458,8 +459,11 @@ void Recorder::noteCommit(GroupRecord& record, timeline::Progress& progress, con
         const qint64 deleted = step.markers + step.expired;
         jump(Jump::Kind::Expired, from + step.markers, step.expired);
         jump(Jump::Kind::Skip, from + deleted, step.skipped);
+        const qint64 readUntilMs = progress.reading.lastMs();
         if (step.read > 0 && !extendStall(record, progress, seen, visit))
             visit.isReadingKnown = false;
+        if (progress.reading.lastMs() > readUntilMs)
+            visit.wentOnMs = progress.reading.lastMs();
         if (step.skipped > 0 || step.mayHoldExpired || (deleted > 0 && step.read == 0))
             commits = {};
         else
@@ -567,8 +571,8 @@ void Recorder::countReading(GroupRecord& record, const Visit& visit) {
     if (toMs <= fromMs)
         return;
     record.readUntilMs = toMs;
-    // In a replay, the previous reading may be the last moment of a stall, and no piece may reach across that.
-    const qint64 cutMs = visit.seesEveryMember ? std::clamp(visit.beforeMs, fromMs, toMs) : fromMs;
+    // No piece may reach across the last moment of a stall. In a replay, any previous reading may be that moment.
+    const qint64 cutMs = std::clamp(visit.seesEveryMember ? visit.beforeMs : visit.wentOnMs, fromMs, toMs);
     for (const auto& [startMs, endMs] : {std::pair(fromMs, cutMs), std::pair(cutMs, toMs)}) {
         if (startMs == endMs)
             continue;
