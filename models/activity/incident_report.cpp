@@ -5,7 +5,7 @@
 #include "models/activity/reconstructor.h"
 #include "models/activity/text.h"
 #include "models/report/report.h"
-#include "models/series/levelling.h"
+#include "models/series/line.h"
 
 namespace models::activity {
 
@@ -22,8 +22,8 @@ series::Reconstruction seriesOfGroup(const GroupPast& past, series::Quantity qua
 QList<series::ChartPoint> pointsOfGroup(const GroupPast& past, series::Quantity quantity) {
     const auto& [fromMs, toMs, stepMs] = past.period;
     const auto columns = static_cast<int>(past.period.steps());
-    const auto buckets = series::cutOf(seriesOfGroup(past, quantity).pieces, fromMs, toMs, columns);
-    return pointsOf(series::isLevel(quantity) ? buckets : series::levelled(buckets), toMs);
+    const series::Pieces pieces = seriesOfGroup(past, quantity).pieces;
+    return series::lineOf({quantity, pieces, series::cutOf(pieces, fromMs, toMs, columns)}, toMs);
 }
 
 QList<report::Chart> chartsOfGroup(const GroupPast& past) {

@@ -2,6 +2,7 @@
 
 #include "models/base/future_then.h"
 #include "models/series/columns.h"
+#include "models/series/levelling.h"
 #include "models/series/reconstruction.h"
 
 #include <QDateTime>
@@ -285,9 +286,13 @@ Pieces PastView::othersOf(const SeriesKey& key, qint64 fromMs, qint64 toMs, qint
 }
 
 QList<Bucket> PastView::cut(const SeriesKey& key, qint64 fromMs, qint64 toMs, int columns) const {
+    return lineSource(key, fromMs, toMs, columns).columns;
+}
+
+LineSource PastView::lineSource(const SeriesKey& key, qint64 fromMs, qint64 toMs, int columns) const {
     const auto& traces = m_outside->traces();
     if (m_isOnlyOutside)
-        return traces.cut(key.entity, fromMs, toMs, columns);
+        return {.columns = traces.cut(key.entity, fromMs, toMs, columns), .messageAmount = 0};
     if (columns <= 0 || toMs <= fromMs)
         return {};
     const bool hasTrace = m_outsideKeys.contains(key);
@@ -300,7 +305,9 @@ QList<Bucket> PastView::cut(const SeriesKey& key, qint64 fromMs, qint64 toMs, in
         pieces = withoutColumnsOfShortHoles(pieces, doubts(key, roundedDown(fromMs, stepMs), roundedUp(toMs, stepMs)),
                                             stepMs);
     const auto own = cutOf(pieces, fromMs, toMs, columns);
-    return hasTrace ? withTrace(own, traces, key.entity, fromMs, toMs, columns, outsideUntilMs()) : own;
+    return {key.quantity, pieces,
+            hasTrace ? withTrace(own, traces, key.entity, fromMs, toMs, columns, outsideUntilMs()) : own,
+            messageAmountOf(*m_store, key)};
 }
 
 QList<Bucket> PastView::ownCut(const SeriesKey& key, qint64 fromMs, qint64 toMs, int columns) const {

@@ -4,6 +4,7 @@
 // and then what the store has reconstructed.
 
 #include "models/series/history.h"
+#include "models/series/line.h"
 #include "models/series/trace_loader.h"
 
 #include <QDeadlineTimer>
@@ -34,7 +35,9 @@ public:
 
     /// Past and present in one: the columns of [fromMs, toMs) as cutOf() makes them.
     [[nodiscard]] QList<Bucket> cut(const SeriesKey& key, qint64 fromMs, qint64 toMs, int columns) const;
-    /// The same without outside or reconstructed values, so it has only what Samsa watched.
+    /// That cut, with what else lineOf() needs to draw it.
+    [[nodiscard]] LineSource lineSource(const SeriesKey& key, qint64 fromMs, qint64 toMs, int columns) const;
+    /// The cut without outside or reconstructed values, so it has only what Samsa watched.
     [[nodiscard]] QList<Bucket> ownCut(const SeriesKey& key, qint64 fromMs, qint64 toMs, int columns) const;
     /// Why the key's line is approximate or missing in the parts of [fromMs, toMs) that Samsa did not watch, as far as
     /// that has been found out. Oldest first.

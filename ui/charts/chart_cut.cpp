@@ -99,10 +99,8 @@ ChartScene TimeChart::cutScene(const Stretch& time, int columns) const {
     scene.hasTimeAxis = m_stacking != Stacking::Upper;
     QList<QVector<ChartPoint>> points;
     for (const auto& line : m_lines) {
-        const double messageAmount = m_showsTraces ? 0 : models::series::messageAmountOf(*m_store, line.key);
-        const auto buckets =
-            models::series::levelled(m_past->cut(line.key, time.fromMs, time.toMs, columns), messageAmount);
-        points.append(pointsOf(buckets, std::max(nowMs, time.toMs)));
+        points.append(models::series::lineOf(m_past->lineSource(line.key, time.fromMs, time.toMs, columns),
+                                             std::max(nowMs, time.toMs)));
         scene.lines.append({points.last(), colourOf(line.name), line.isFilled});
         scene.names.append(shortNameOf(line));
         scene.coverage.append(coverageOf(line, points.last(), time, columns));

@@ -49,6 +49,14 @@ void paintStretches(QPainter* painter, const ChartPlot& plot, const ChartScene& 
                               plot.plotRect().bottom() + kWatchedLineDrop, isWatched);
         }
     }
+    // The line of the others has no reconstructed part, and its absence must not look like zero.
+    constexpr int kFootHeight = 10;
+    for (const auto& line : scene.coverage) {
+        for (const auto& stretch : line.isOthers ? without(scene.reconstructed, line.drawn) : QList<Stretch>()) {
+            const QRect area = areaOf(plot, stretch).toRect();
+            paintHatching(painter, t, area.adjusted(0, area.height() - kFootHeight, 0, 0));
+        }
+    }
     for (const auto& stretch : scene.unknown) {
         const QRectF area = areaOf(plot, stretch.time);
         QRectF plate = plateOf(t, stretch.label);

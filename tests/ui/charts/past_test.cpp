@@ -38,7 +38,54 @@ class ChartPastTest : public QObject {
         }
     };
 
+    /// A chart of the last ten minutes of a group's reading.
+    struct Reading {
+        const SeriesKey read{Quantity::ReadPerSecond, Scope::Group, u"billing"_s};
+        MetricsStore store;
+        TimeAxis axis;
+        TimeChart chart{{}, Unit::MessagesPerSecond, &store, &axis};
+
+        explicit Reading(const Pieces& pieces) {
+            for (const Piece& piece : pieces)
+                store.add({{read, piece}});
+            axis.setDefaultSpan(10 * kMinuteMs);
+            axis.tick(pieces.last().endMs);
+            chart.setLines({{u"read"_s, read}});
+            chart.resize(900, 300);
+            chart.show();
+        }
+        QString valueAt(qint64 timeMs) {
+            axis.setCursor(timeMs);
+            return chart.findChild<ChartLegend*>()->entries().first().value;
+        }
+    };
+
 private slots:
+    void noReadingIsDrawnIntoAStall_data() {
+        QTest::addColumn<qint64>("intoColumnMs");
+        QTest::addColumn<double>("trickle");
+        QTest::newRow("it ends between the polls around an edge") << 2000LL << 0.0;
+        QTest::newRow("it ends late in a column") << 27'000LL << 0.0;
+        QTest::newRow("another partition is still read") << 2000LL << 0.5;
+    }
+    void noReadingIsDrawnIntoAStall() {
+        QFETCH(const qint64, intoColumnMs);
+        QFETCH(const double, trickle);
+        const qint64 stoppedMs = at(3) + 10'000, seenMs = at(7) + intoColumnMs;
+        Reading reading({Piece::ofLevel(at(0), stoppedMs, 2),
+                         Piece::ofLevel(stoppedMs, seenMs - 5000, trickle),
+                         {seenMs - 5000, seenMs, 420},
+                         Piece::ofLevel(seenMs, at(10), 2)});
+        for (qint64 timeMs = trickle > 0 ? at(5) : stoppedMs + 1; timeMs < seenMs; timeMs += 1000)
+            QCOMPARE(reading.valueAt(timeMs), valueText(trickle, Unit::MessagesPerSecond));
+        QVERIFY2(reading.valueAt(seenMs + 1).chopped(2).toDouble() > 10, qPrintable(reading.valueAt(seenMs + 1)));
+    }
+
+    void aFewSecondsMakeNoPointOfTheirOwn() {
+        Reading reading({Piece::ofLevel(at(0), at(9), 30), {at(9), at(9) + 1000, 40}});
+        QCOMPARE(reading.valueAt(at(9) + 1000), u"30/s"_s);
+    }
+
     void eachDoubtIsOneMark() {
         const Hour hour;
         const auto explain = [](const Stretch& time) { return UnknownStretch{time, u"Not watched"_s}; };
@@ -54,6 +101,31 @@ private slots:
         QTRY_VERIFY(axis->isVisible());
         QVERIFY(axis->accessibleDescription().endsWith(u"watching since %1."_s.arg(clock(50))));
         QVERIFY(axis->y() > hour.chart.plotRect().center().y() && (axis->focusPolicy() & Qt::TabFocus) != 0);
+    }
+
+    void theFootOfAChartIsHatchedWhereTheOthersAreUnknown() {
+        const auto keyOf = [](const QString& name) { return SeriesKey{Quantity::Lag, Scope::Group, name}; };
+        MetricsStore store;
+        for (const auto& name : {u"shown"_s, u"other"_s})
+            store.add({{keyOf(name), Piece::ofLevel(at(30), at(60), 9)}});
+        store.fill(keyOf(u"shown"_s), at(0), at(30), {{{at(0), at(30), 9 * 1800, Source::Reconstructed}}});
+        TimeAxis axis;
+        axis.setDefaultSpan(kHourMs);
+        axis.tick(at(60));
+        TimeChart chart({}, Unit::Messages, &store, &axis);
+        chart.setLines({{u"shown"_s, keyOf(u"shown"_s)}, {u"others"_s, othersKey(Quantity::Lag, Scope::Group)}});
+        chart.resize(900, 300);
+        chart.show();
+        const QImage picture = chart.grab().toImage();
+        const QRect plot = chart.plotRect();
+        const auto isHatchedFrom = [&](int x) {
+            QSet<QRgb> colours;
+            for (int i = 0; i < 16; ++i)
+                colours.insert(picture.pixel(x + i, plot.bottom() - 5));
+            return colours.size() > 1;
+        };
+        QVERIFY(isHatchedFrom(plot.left() + plot.width() / 5));
+        QVERIFY(!isHatchedFrom(plot.right() - plot.width() / 5));
     }
 
     void aChartKnowsWhereItsLineBegins() {
