@@ -96,6 +96,7 @@ void Ranking::rank(const QHash<QString, double>& recent) {
     QStringList entities;
     for (const auto& [weight, entity] : order)
         entities.append(entity);
+    m_weights = weights;
     if (std::exchange(m_entities, entities) != entities)
         QMetaObject::invokeMethod(this, &Ranking::changed, Qt::QueuedConnection);
 }

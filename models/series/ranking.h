@@ -20,6 +20,8 @@ public:
     /// The largest come first: counters by their total, and levels by their peak. Those that were zero throughout are
     /// left out.
     [[nodiscard]] QStringList entities() const { return m_entities; }
+    /// That total or peak, which is 0 for the entities that are left out.
+    [[nodiscard]] double weight(const QString& entity) const { return m_weights.value(entity); }
     [[nodiscard]] bool isLoading() const { return m_loading; }
 
 signals:
@@ -51,6 +53,7 @@ private:
     Question m_asked;
     std::optional<Older> m_older;
     QStringList m_entities;
+    QHash<QString, double> m_weights;
     bool m_loading = false;
     quint64 m_request = 0;
 };

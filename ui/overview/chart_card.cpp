@@ -58,14 +58,16 @@ QStringList ChartCard::drawn(models::series::Quantity quantity, models::series::
     return names;
 }
 
-/// The highest mean over a thirtieth of the period, of what memory has.
+/// The highest mean over a thirtieth of the period, of what memory has. The ranking stands in for what only the history
+/// has, such as the time before Samsa was last closed.
 double ChartCard::peakOf(const models::series::SeriesKey& key) const {
     using namespace models::series;
     constexpr int kParts = 30;
     const auto* series = m_store->series(key);
     const Pieces pieces =
         watchedOrReconstructed(series != nullptr ? series->pieces() : Pieces(), m_store->reconstruction(key).pieces);
-    double peak = 0;
+    const double weight = m_ranking->weight(key.entity);
+    double peak = isLevel(key.quantity) ? weight : weight * 1000 / static_cast<double>(m_axis->spanMs());
     for (const auto& bucket : cutOf(pieces, m_axis->fromMs(), m_axis->toMs(), kParts))
         peak = std::fmax(peak, bucket.mean);
     return peak;

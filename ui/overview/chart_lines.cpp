@@ -98,6 +98,17 @@ QStringList likelyGroups(const models::session::GroupsSnapshot& groups, const QL
     return names;
 }
 
+QStringList formerlyTroubledGroups(QList<models::problems::Problem> ended) {
+    std::ranges::stable_sort(ended, std::greater(),
+                             [](const auto& problem) { return problem.endMs - problem.startMs; });
+    QStringList names;
+    for (const auto& problem : std::as_const(ended))
+        if (problem.isOfGroup())
+            names.append(problem.subject);
+    names.removeDuplicates();
+    return names.mid(0, kChartLinesMax);
+}
+
 QStringList groupsLeftOut(const models::session::GroupsSnapshot& groups, const models::timeline::Timeline& timeline,
                           const QList<models::problems::Problem>& open, qint64 fromMs, qint64 nowMs) {
     QSet<QString> muted;

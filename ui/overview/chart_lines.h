@@ -47,6 +47,8 @@ QStringList likelyTopics(const models::session::TopicsSnapshot& topics);
 /// members.
 QStringList likelyGroups(const models::session::GroupsSnapshot& groups,
                          const QList<models::problems::Problem>& ended = {});
+/// The few groups that had the longest of the `ended` problems. One of them may have been the worst of the period.
+QStringList formerlyTroubledGroups(QList<models::problems::Problem> ended);
 
 /// The groups whose old backlogs would flatten every other line: those whose problems are all muted, and the abandoned
 /// ones. A group is abandoned if it is idle, has unread messages from before `fromMs`, and has not been seen reading

@@ -134,10 +134,12 @@ void ChartRow::refresh() {
 }
 
 void ChartRow::wantPast() {
-    // A topic that is not drawn may have had a burst, which then earns it a line.
+    // A topic that is not drawn may have had a burst, and a group a backlog, which then earns it a line.
     QStringList topics = m_traffic->drawn(Quantity::MessagesPerSecond, Scope::Topic) + m_likelyTopics;
     topics.removeDuplicates();
-    const auto groups = m_groups->drawn(m_showsLagInMessages ? Quantity::Lag : Quantity::TimeBehind, Scope::Group);
+    QStringList groups = m_groups->drawn(m_showsLagInMessages ? Quantity::Lag : Quantity::TimeBehind, Scope::Group) +
+                         m_formerlyTroubledGroups;
+    groups.removeDuplicates();
     if (isVisible() && !window()->isMinimized() && !(topics.isEmpty() && groups.isEmpty()))
         m_past->wantLines(topics, groups, wantedFromMs(), m_axis->toMs());
     else
@@ -193,13 +195,15 @@ void ChartRow::refreshGroups() {
     const auto open = m_session->problems()->open();
     ChartCard::Entities entities{m_showsLagInMessages ? Quantity::Lag : Quantity::TimeBehind, Scope::Group};
     entities.troubled = troubledSubjects(open, m_axis->nowMs(), &models::problems::Problem::isOfGroup);
+    const auto ended = reachesBack() ? m_session->problems()->ended(m_axis->fromMs(), m_axis->toMs())
+                                     : QList<models::problems::Problem>();
+    m_formerlyTroubledGroups = formerlyTroubledGroups(ended);
     if (groups) {
         for (const auto& group : groups->groups)
             if (!group.readsNothing())
                 entities.current.append(group.id);
         if (reachesBack())
-            entities.likely =
-                likelyGroups(*groups.data, m_session->problems()->ended(m_axis->fromMs(), m_axis->toMs()));
+            entities.likely = likelyGroups(*groups.data, ended);
         entities.leftOut = groupsLeftOut(*groups.data, *m_session->timeline(), open, m_axis->fromMs(), m_axis->nowMs());
     }
     m_groups->showEntities(entities);

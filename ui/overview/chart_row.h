@@ -72,6 +72,7 @@ private:
     ChartCard* m_groups;
     QList<std::pair<QAction*, std::function<bool()>>> m_choices; ///< Each with the test of whether it is taken.
     QStringList m_likelyTopics;
+    QStringList m_formerlyTroubledGroups;
     quint64 m_chosenAtRevision = 0;
     QDeadlineTimer m_choiceValidity;
     By m_by = By::Topic;

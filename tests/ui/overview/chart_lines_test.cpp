@@ -1,9 +1,11 @@
-#include "models/series/pieces.h"
+#include "models/series/ranking.h"
 #include "models/timeline/timeline.h"
+#include "tests/models/series/recording.h"
 #include "tests/support/test_registry.h"
 #include "ui/overview/chart_card.h"
 #include "ui/overview/chart_lines.h"
 
+#include <QTemporaryDir>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
@@ -62,6 +64,32 @@ private slots:
         QCOMPARE(six.chart()->lines().last().name, u"f"_s);
     }
 
+    void theWorstGroupOfAnEarlierRunGetsALine() {
+        using namespace models::series;
+        const auto keyOf = [](const QString& name) { return SeriesKey{Quantity::TimeBehind, Scope::Group, name}; };
+        const QTemporaryDir folder;
+        const QString path = folder.filePath(u"history.db"_s);
+        {
+            tests::Recording earlier(path);
+            earlier.settle();
+            earlier.add(keyOf(u"worst"_s), {Piece::ofLevel(kNow - 720'000, kNow - 600'000, 420'000)});
+        }
+        tests::Recording run(path);
+        run.settle();
+        ChartCard::Entities entities{Quantity::TimeBehind, Scope::Group};
+        entities.current = entities.likely = u"a b c d e f worst"_s.split(u' ');
+        for (const auto& name : std::as_const(entities.current))
+            run.add(keyOf(name), {Piece::ofLevel(kNow - 30'000, kNow, name == u"worst" ? 1000 : 3000)});
+        ui::charts::TimeAxis axis;
+        axis.setDefaultSpan(15 * kMinuteMs);
+        axis.tick(kNow);
+        ChartCard card(&run.store, &axis, nullptr);
+        card.showEntities(entities);
+        QTRY_VERIFY_WITH_TIMEOUT(!card.findChild<Ranking*>()->isLoading(), 60'000);
+        card.showEntities(entities);
+        QCOMPARE(card.drawn(entities.quantity, entities.scope).first(), u"worst"_s);
+    }
+
     void withoutMeasurementsTheLargestLagComesFirst() {
         models::session::GroupsSnapshot groups;
         for (const int lag : {0, -1, 900, 20}) {
@@ -70,6 +98,14 @@ private slots:
         }
         QCOMPARE(likelyGroups(groups).join(u' '), u"900 20 0"_s);
         QCOMPARE(likelyGroups(groups, {models::problems::Problem{.subject = u"0"_s}}).join(u' '), u"0 900 20"_s);
+    }
+
+    void thePastOfGroupsWithEndedProblemsIsReadLongestFirst() {
+        const QList<Problem> ended{{.subject = u"brief"_s, .startMs = 8, .endMs = 9},
+                                   {.subject = u"long"_s, .startMs = 1, .endMs = 7},
+                                   {.subject = u"brief"_s, .startMs = 1, .endMs = 3},
+                                   {.kind = Problem::Kind::Silent, .subject = u"topic"_s, .startMs = 1, .endMs = 9}};
+        QCOMPARE(formerlyTroubledGroups(ended).join(u' '), u"long brief"_s);
     }
 
     void theGravestProblemThatIsNotMutedComesFirst() {
