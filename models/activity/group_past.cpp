@@ -1,6 +1,7 @@
 #include "models/activity/group_past.h"
 
 #include "models/activity/group_replay.h"
+#include "models/activity/misdated_times.h"
 #include "models/activity/text.h"
 #include "models/past/arrivals.h"
 
@@ -201,7 +202,10 @@ public:
                              levelSeries(m_timesMs, m_levels, &Levels::behindMs));
         for (const Levels& levels : std::as_const(m_levels))
             m_past.lags.append(levels.lag);
-        m_read[{Quantity::ReadPerSecond, Scope::Group, m_log.group}]; // It has doubts even without pieces.
+        // This adds the line if it is missing, because it has doubts even without pieces.
+        const series::Pieces& read = m_read[{Quantity::ReadPerSecond, Scope::Group, m_log.group}];
+        std::ranges::copy_if(m_timesMs, std::back_inserter(m_past.readBurstsMs),
+                             [&read](qint64 timeMs) { return hasBurstAt(read, timeMs); });
         for (const auto& [key, pieces] : m_read.asKeyValueRange())
             m_past.series.insert(key, readSeries(pieces));
         return m_past;

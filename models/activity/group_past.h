@@ -19,6 +19,7 @@ struct GroupPast {
     timeline::GroupRecord record = {};      ///< As it was at the end of the last such time.
     QString whyUnknown = {};                ///< As in GroupLog.
     bool mayKnowMoreLater = false;          ///< A broker did not answer.
+    QList<qint64> readBurstsMs = {};        ///< The boundaries at which the reading has a burst.
 };
 
 /// A replay begins this long before its period, because the first commit only starts the line of reading.

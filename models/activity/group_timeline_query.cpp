@@ -10,6 +10,7 @@
 #include "models/session/observer.h"
 
 #include <QDateTime>
+#include <QJsonArray>
 #include <algorithm>
 
 namespace models::activity {
@@ -23,7 +24,8 @@ namespace {
 
 /// The line of reading ends where a partition's next commit is still expected. This adds what the others have committed
 /// since, so that the last step does not look as if the group had stopped.
-void addLastCommits(series::Reconstruction& read, const GroupPast& past) {
+void addLastCommits(PointSource& source, const GroupPast& past) {
+    series::Reconstruction& read = source.past;
     const qint64 fromMs = past.record.readUntilMs, toMs = past.period.toMs;
     if (read.pieces.isEmpty() || read.pieces.last().endMs != fromMs || past.record.nowMs != toMs || fromMs >= toMs)
         return;
@@ -32,6 +34,7 @@ void addLastCommits(series::Reconstruction& read, const GroupPast& past) {
         amount += static_cast<double>(progress.reading.last()) - progress.reading.at(fromMs);
     read.pieces.append({fromMs, toMs, amount, series::Source::Approximate});
     read.doubts.append({fromMs, toMs, false, Text::tr("reading is known only up to the last commit")});
+    source.partialFromMs = fromMs;
 }
 
 Certainty certaintyOf(const std::array<PointSource, 3>& sources) {
@@ -41,18 +44,25 @@ Certainty certaintyOf(const std::array<PointSource, 3>& sources) {
     return {};
 }
 
-PlainRow pointRow(qint64 timeMs, const std::array<PointValue, 3>& values) {
+PlainRow pointRow(const QList<Column>& columns, qint64 timeMs, const std::array<PointValue, 3>& values) {
     PlainRow row{QString::number(timeMs), {operations::timeCell(timeMs)}};
     QStringList reasons;
     Knowledge knowledge = Knowledge::Watched;
+    QJsonArray lowerBounds;
     for (const PointValue& each : values) {
-        row.cells.append(countCell(each.value));
+        const QString& column = columns[row.cells.size()].id;
+        PlainCell& cell = row.cells.emplaceBack(countCell(each.value));
+        if (each.isLowerBound) {
+            cell.text = qualifiedShort(cell.text, Certainty::atLeast(each.reason));
+            lowerBounds.append(column);
+        }
         knowledge = std::max(knowledge, each.knowledge);
         if (!each.reason.isEmpty() && !reasons.contains(each.reason))
             reasons.append(each.reason);
     }
     row.cells << operations::flagCell(reasons.isEmpty()) << PlainCell{nameOf(knowledge)}
-              << (reasons.isEmpty() ? operations::nullCell() : PlainCell{reasons.join(u"; ")});
+              << (reasons.isEmpty() ? operations::nullCell() : PlainCell{reasons.join(u"; ")})
+              << PlainCell{.text = {}, .json = lowerBounds};
     return row;
 }
 
@@ -64,12 +74,14 @@ operations::Section pointsSection(const GroupPast& past, const std::array<PointS
                       {u"read"_s, Text::tr("Read"), true},
                       {u"exact"_s, Text::tr("Exact")},
                       {.id = u"source"_s, .title = Text::tr("Source"), .shownAtFirst = false},
-                      {.id = u"reason"_s, .title = Text::tr("Reason"), .shownAtFirst = false}}};
+                      {.id = u"reason"_s, .title = Text::tr("Reason"), .shownAtFirst = false},
+                      {u"atLeast"_s, {}}}};
     const QList<qint64> timesMs = past.period.boundaries();
     for (qsizetype i = 0; i + 1 < timesMs.size(); ++i) {
         const qint64 fromMs = timesMs[i], toMs = timesMs[i + 1];
-        table.rows.append(pointRow(
-            fromMs, {lag.levelAt(fromMs, past.lags[i]), written.amountIn(fromMs, toMs), read.amountIn(fromMs, toMs)}));
+        table.rows.append(
+            pointRow(table.columns, fromMs,
+                     {lag.levelAt(fromMs, past.lags[i]), written.amountIn(fromMs, toMs), read.amountIn(fromMs, toMs)}));
     }
     return {.id = u"points"_s,
             .title = Text::tr("Lag, written and read"),
@@ -173,7 +185,8 @@ Result<operations::Answer> groupTimeline(const operations::Arguments& arguments,
     const QStringList notes = doubtNotes(Text::tr("The lag"), sources[0].openDoubts()) +
                               doubtNotes(Text::tr("What was written"), sources[1].openDoubts()) +
                               doubtNotes(Text::tr("What was read"), sources[2].openDoubts());
-    addLastCommits(sources[2].past, past);
+    addLastCommits(sources[2], past);
+    sources[2].burstsMs = past.readBurstsMs;
     const auto recorded = asLastWatched(reconstructor->readWatchedProblems(context.cluster().key),
                                         watched.value(keys[1]), QDateTime::currentMSecsSinceEpoch());
     operations::Answer answer{{pointsSection(past, sources), eventsSection(past, recorded,

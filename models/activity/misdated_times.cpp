@@ -16,6 +16,16 @@ bool isFarMore(double messages, double others) {
     return messages > kTimesMore * others + kChanceMessages;
 }
 
+bool hasBurstAt(const Pieces& pieces, qint64 timeMs) {
+    constexpr qint64 kPollMs = 2000, kSideMs = 30'000;
+    const double messages = series::totalOf(pieces, timeMs - kPollMs, timeMs + kPollMs).amount;
+    const auto exceedsSideFrom = [&](qint64 fromMs) {
+        const series::Total side = series::totalOf(pieces, fromMs, fromMs + kSideMs);
+        return side.isExact && isFarMore(messages, side.amount * 2 * kPollMs / kSideMs);
+    };
+    return exceedsSideFrom(timeMs - kPollMs - kSideMs) || exceedsSideFrom(timeMs + kPollMs);
+}
+
 namespace {
 
 /// Compares what the offsets moved during a break with the steps that reach into it.

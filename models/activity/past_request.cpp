@@ -207,7 +207,9 @@ struct PastRequest::Private {
 
     PastJob jobFor(const QList<series::SeriesKey>& keys, qint64 sinceMs) {
         if (reconstructor == nullptr)
-            reconstructor = std::make_shared<Reconstructor>(session->config().client, session->metrics()->history());
+            reconstructor =
+                open ? open()
+                     : std::make_shared<Reconstructor>(session->config().client, session->metrics()->history());
         PastJob job{.reconstructor = reconstructor,
                     .cluster = session->key(),
                     .period = period,
@@ -301,10 +303,10 @@ struct PastRequest::Private {
         PastJob started = jobFor({key}, watchedSinceMs(*session->timeline(), group));
         started.budget.limit.bytes = budget.spent.bytes + budget.left().bytes / due;
         started.budget.hasRunOut = false;
-        const Problem* open = session->problems()->find(Problem::Kind::Stalled, group);
+        const Problem* stall = session->problems()->find(Problem::Kind::Stalled, group);
         const bool isYoung = session->timeline()->nowMs - started.watchedSinceMs < 10 * kMinuteMs;
         const GroupGaps gaps{.group = group,
-                             .needsLeadUp = isYoung || (open != nullptr && open->beganEarlier),
+                             .needsLeadUp = isYoung || (stall != nullptr && stall->beganEarlier),
                              .onsetWithinMs = view == View::Group ? 7 * series::kDayMs : 6 * series::kHourMs,
                              .take = partTaker()};
         setState(State::Reading);
@@ -367,6 +369,7 @@ struct PastRequest::Private {
 
     PastRequest* owner = nullptr;
     QPointer<session::ClusterSession> session;
+    Open open;
     QTimer soon;
     View view = View::None;
     QStringList topics;
@@ -394,11 +397,12 @@ struct PastRequest::Private {
     qint64 refreshRequests = 0; ///< What it cost to bring it up to date the last time.
 };
 
-PastRequest::PastRequest(session::ClusterSession* session, QObject* parent)
+PastRequest::PastRequest(session::ClusterSession* session, QObject* parent, Open open)
     : QObject(parent)
     , m_private(std::make_unique<Private>()) {
     m_private->owner = this;
     m_private->session = session;
+    m_private->open = std::move(open);
     m_private->soon.setSingleShot(true);
     m_private->soon.setInterval(100ms);
     connect(&m_private->soon, &QTimer::timeout, this, [this] { m_private->startNextJob(); });

@@ -11,6 +11,7 @@
 #include "models/activity/topic_activity.h"
 
 #include <QObject>
+#include <functional>
 #include <memory>
 
 namespace models::session {
@@ -18,6 +19,8 @@ class ClusterSession;
 }
 
 namespace models::activity {
+
+class Reconstructor;
 
 class PastRequest : public QObject {
     Q_OBJECT
@@ -30,8 +33,10 @@ public:
         Failed, ///< It tries again by itself.
     };
 
-    /// It does nothing once `session` is gone.
-    PastRequest(session::ClusterSession* session, QObject* parent);
+    using Open = std::function<std::shared_ptr<Reconstructor>()>;
+
+    /// It does nothing once `session` is gone. Without `open`, it uses the session's connection settings.
+    PastRequest(session::ClusterSession* session, QObject* parent, Open open = {});
     ~PastRequest() override;
 
     /// Each of these replaces what was wanted before. They are cheap, and ask the cluster only for what is missing.

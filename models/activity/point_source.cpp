@@ -47,22 +47,31 @@ PointValue PointSource::amountIn(qint64 fromMs, qint64 toMs) const {
     const series::Total total = series::totalOf(past.pieces, fromMs, toMs);
     const auto doubt = std::ranges::upper_bound(past.doubts, fromMs, {}, &series::Doubt::toMs);
     QString reason = doubt != past.doubts.end() && doubt->fromMs < toMs ? doubt->reason : QString();
+    const QString whyDivided = Text::tr("a burst at the edge of the step may belong to either side");
+    const bool dividesBurst = burstsMs.contains(fromMs) || burstsMs.contains(toMs);
     if (const series::Total seen = series::totalOf(watched, fromMs, toMs); seen.isExact) {
         const bool isSharper =
             total.isExact && reason.isEmpty() && differsByPolling(watched, past.pieces, fromMs, toMs);
-        return {std::llround(isSharper ? total.amount : seen.amount), Knowledge::Watched};
+        const bool isGuess = isSharper ? dividesBurst : hasBurstAt(watched, fromMs) || hasBurstAt(watched, toMs);
+        return {std::llround(isSharper ? total.amount : seen.amount), Knowledge::Watched,
+                isGuess ? whyDivided : QString()};
     }
 
     const double seenAtLeast =
         series::totalOf(withoutBreaks(series::overlapping(watched, fromMs, toMs)), fromMs, toMs).amount;
-    if (total.isExact && isFarMore(seenAtLeast, total.amount))
-        return {std::llround(seenAtLeast), Knowledge::Watched, past::whyMisdated()};
+    if (total.isExact && toMs <= partialFromMs) {
+        if (isFarMore(seenAtLeast, total.amount))
+            return {std::llround(seenAtLeast), Knowledge::Watched, past::whyMisdated(), true};
+        return {std::llround(total.amount), Knowledge::Reconstructed,
+                reason.isEmpty() && dividesBurst ? whyDivided : reason};
+    }
 
-    if (reason.isEmpty() && !total.isExact)
+    if (reason.isEmpty())
         reason = Text::tr("only a part of the step is known");
-    const bool isKnown = total.isExact || total.amount >= 1;
-    return isKnown ? PointValue{std::llround(total.amount), Knowledge::Reconstructed, reason}
-                   : PointValue{.reason = reason};
+    const qint64 atLeast = std::llround(std::max(seenAtLeast, total.amount));
+    if (atLeast == 0)
+        return {.reason = reason};
+    return {atLeast, seenAtLeast > total.amount ? Knowledge::Watched : Knowledge::Reconstructed, reason, true};
 }
 
 PointValue PointSource::levelAt(qint64 timeMs, qint64 reconstructed) const {

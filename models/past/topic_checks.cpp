@@ -4,6 +4,7 @@
 
 #include <QSet>
 #include <bit>
+#include <cmath>
 
 namespace models::past {
 namespace {
@@ -70,6 +71,32 @@ QList<Spike> spikesOf(const TopicLog& log, int partition, const QList<qint64>& t
     const qint64 usual = counts.value((counts.size() - 1) / 2);
     steps.removeIf([usual](const Spike& step) { return step.messages < usual * 5 / 2 + kChanceMessages; });
     return steps;
+}
+
+/// The steps that have clearly more messages than one of their neighbours, each with only that surplus at its end.
+QList<Spike> surplusesOf(const TopicLog& log, int partition, const QList<qint64>& timesMs) {
+    constexpr double kTimesMore = 1.25, kChanceMessages = 5;
+    const auto rateOf = [&](qsizetype step) {
+        const bool exists = step >= 0 && step + 1 < timesMs.size();
+        const auto from = exists ? lookupAt(log, partition, timesMs[step]) : std::nullopt;
+        const auto to = from ? lookupAt(log, partition, timesMs[step + 1]) : std::nullopt;
+        return to ? static_cast<double>(to->offset - from->offset) /
+                        static_cast<double>(timesMs[step + 1] - timesMs[step])
+                  : std::numeric_limits<double>::quiet_NaN();
+    };
+    QList<Spike> surpluses;
+    // The last time may move with the present, and would then need a new sample in each call.
+    const bool isOpen = !timesMs.isEmpty() && timesMs.last() >= log.facts.readMs - kClockSkewMs;
+    for (qsizetype step = timesMs.size() - (isOpen ? 3 : 2); step >= 0; --step) {
+        const auto lengthMs = static_cast<double>(timesMs[step + 1] - timesMs[step]);
+        const double messages = rateOf(step) * lengthMs;
+        const double usual = std::fmin(rateOf(step - 1), rateOf(step + 1)) * lengthMs;
+        if (messages > kTimesMore * usual + kChanceMessages) {
+            const qint64 surplus = std::llround(messages - usual);
+            surpluses.append({lookupAt(log, partition, timesMs[step + 1])->offset - surplus, surplus});
+        }
+    }
+    return surpluses;
 }
 
 /// About half, but it rarely changes while a spike grows.
@@ -179,17 +206,16 @@ public:
     /// Looks into the topic's largest spikes, which may be old messages that were sent again with their timestamps.
     void checkSpikes(const QString& topic, const QHash<TopicPartition, QList<qint64>>& timesMs) {
         constexpr qsizetype kSpikesMax = 16;
-        const TopicLog& log = m_logs[topic];
-        if (log.facts.hasAppendTimes || mayBeCompacted(log))
-            return;
-        QList<std::pair<TopicPartition, Spike>> spikes;
-        for (const auto& partition : partitionsOf(log))
-            for (const Spike& spike : spikesOf(log, partition.partition, timesMs.value(partition)))
-                spikes.append({partition, spike});
-        std::ranges::stable_sort(spikes, std::greater(),
-                                 [](const auto& each) { return roughHalfOf(each.second.messages); });
-        for (const auto& [partition, spike] : spikes.mid(0, kSpikesMax))
+        for (const auto& [partition, spike] : largestFirst(topic, timesMs, spikesOf).mid(0, kSpikesMax))
             want(partition, spike.from + roughHalfOf(spike.messages));
+    }
+
+    /// Looks at the last message of the steps with the largest surplus. If it is an old one, it may as well have
+    /// arrived in the next step, ahead of the first fresh one there.
+    void checkEdges(const QString& topic, const QHash<TopicPartition, QList<qint64>>& timesMs) {
+        constexpr qsizetype kEdgesMax = 8;
+        for (const auto& [partition, surplus] : largestFirst(topic, timesMs, surplusesOf).mid(0, kEdgesMax))
+            want(partition, surplus.from + surplus.messages - 1);
     }
 
     /// Looks at the message before each of the topic's longest pauses. If it is an old one that was sent again, it may
@@ -249,6 +275,22 @@ public:
 
 private:
     static constexpr qint64 kRefusedPauseMs = 10 * series::kMinuteMs;
+
+    /// What `find` returns for all partitions of a topic in which old messages would show.
+    [[nodiscard]] QList<std::pair<TopicPartition, Spike>>
+    largestFirst(const QString& topic, const QHash<TopicPartition, QList<qint64>>& timesMs,
+                 QList<Spike> (&find)(const TopicLog&, int, const QList<qint64>&)) const {
+        const TopicLog& log = m_logs[topic];
+        if (log.facts.hasAppendTimes || mayBeCompacted(log))
+            return {};
+        QList<std::pair<TopicPartition, Spike>> spikes;
+        for (const auto& partition : partitionsOf(log))
+            for (const Spike& spike : find(log, partition.partition, timesMs.value(partition)))
+                spikes.append({partition, spike});
+        std::ranges::stable_sort(spikes, std::greater(),
+                                 [](const auto& each) { return roughHalfOf(each.second.messages); });
+        return spikes;
+    }
 
     /// The known offsets of these times that can still be read.
     [[nodiscard]] std::pair<qint64, qint64> offsetsBetween(const TopicLog& log, int partition,
@@ -358,6 +400,8 @@ Result<void> checkEnds(OffsetReader& reader, TopicLogs& logs, const QHash<TopicP
             choice.checkPauses(topic, runs);
             choice.survey(topic, timesMs);
         }
+        for (const auto& topic : std::as_const(topics))
+            choice.checkEdges(topic, timesMs);
     }
 
     const auto compactedTopics = [&] {

@@ -130,6 +130,14 @@ private slots:
         QCOMPARE(countsUntil(30), u"300 ? ? ? 0 300"_s);
     }
 
+    void aResendAtTheEdgeOfAStepMayBelongToEitherSide() {
+        m_group->run(at(0), at(10));
+        m_group->write(QList<qint64>(100, at(-120)));
+        m_group->run(at(10), at(20));
+        QCOMPARE(countsUntil(20), u"300 ~400 ~300 300"_s);
+        QCOMPARE(lagsUntil(20), u"0 ? 0"_s);
+    }
+
     void aStallAmongFreshMessagesKeepsItsExactFigures() {
         m_group->run(at(0), at(7));
         m_group->run(at(7), at(17), false);

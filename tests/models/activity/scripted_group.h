@@ -14,9 +14,10 @@ public:
     static constexpr qint64 kStartMs = 1'800'000'000'000 - 3'600'000;
     static constexpr qint64 at(double minutes) { return kStartMs + static_cast<qint64>(minutes * 60'000); }
 
-    ScriptedGroup() {
-        commit(kStartMs, 0);
-        join(kStartMs, 1);
+    explicit ScriptedGroup(qint64 startMs = kStartMs)
+        : m_span{.fromMs = startMs, .hasAllPartitions = true} {
+        commit(startMs, 0);
+        join(startMs, 1);
     }
 
     void write(const QList<qint64>& timestamps) const { offsets->write(name, 0, timestamps); }
@@ -41,7 +42,7 @@ public:
         for (auto& commits : span.commits)
             commits.removeIf([toMs](const auto& each) { return each.timeMs > toMs; });
         span.members.removeIf([toMs](const auto& each) { return each.timeMs > toMs; });
-        models::past::beginAt(span, std::max(fromMs, kStartMs));
+        models::past::beginAt(span, std::max(fromMs, m_span.fromMs));
         into.spans = {span};
         return {};
     }
@@ -64,7 +65,7 @@ private:
         return {QStringLiteral("member-%1").arg(number), {}, name, QStringLiteral("/10.0.0.7"), {{name, 0}}};
     }
 
-    models::past::GroupSpan m_span{.fromMs = kStartMs, .hasAllPartitions = true};
+    models::past::GroupSpan m_span;
 };
 
 } // namespace tests

@@ -181,6 +181,15 @@ private slots:
         QCOMPARE(source.amountIn(10'000, 20'000).value, 438);
     }
 
+    void aGroupsPointsAreNotExactWhereOnlyPollsPlaceABurstAtAnEdge() {
+        const activity::PointSource source{.past = {},
+                                           .watched = {{0, 59'400, 30}, {59'400, 60'400, 51}, {60'400, 180'000, 60}}};
+        QVERIFY(!source.amountIn(0, 60'000).reason.isEmpty());
+        QVERIFY(!source.amountIn(60'000, 120'000).reason.isEmpty());
+        QCOMPARE(source.amountIn(120'000, 180'000).reason, QString());
+        QCOMPARE(source.amountIn(0, 120'000).reason, QString());
+    }
+
     void aGroupsPointsShowNoLagThatWasSeenNotToBeThere() {
         const activity::PointSource source{.past = {},
                                            .watched = {series::Piece::ofLevel(0, 10'000, 4),
