@@ -107,9 +107,9 @@ QString detailOf(const Problem& problem) {
 
 GroupEvent eventOfProblem(const Problem& problem) {
     GroupEvent event{.kind = eventKindOf(problem.kind),
-                     .timeMs = problem.startMs,
+                     .timeMs = problem.kindSinceMs(),
                      .untilMs = problem.endMs,
-                     .beganEarlier = problem.beganEarlier,
+                     .beganEarlier = problem.kindBeganEarlier(),
                      .label = labelOf(problem),
                      .title = labelOf(problem),
                      .detail = detailOf(problem)};
@@ -122,10 +122,15 @@ GroupEvent eventOfProblem(const Problem& problem) {
     } else if (problem.recoveringSinceMs > 0) {
         event.detail = Text::tr("It is recovering.");
     } else if (!problem.isOpen()) {
-        const bool isCut = problem.beganEarlier || problem.endedEarlier;
+        const bool isCut = problem.kindBeganEarlier() || problem.endedEarlier;
         const QString lasted =
-            diagnosis::spanText((problem.endedEarlier ? problem.seenMs : problem.endMs) - problem.startMs);
+            diagnosis::spanText((problem.endedEarlier ? problem.seenMs : problem.endMs) - problem.kindSinceMs());
         event.title = (isCut ? Text::tr("%1 for at least %2") : Text::tr("%1 for %2")).arg(event.label, lasted);
+    }
+    if (problem.hasChangedKind()) {
+        const QString before = Text::tr("Before that, the group had another problem from %1 on.")
+                                   .arg(diagnosis::momentText(problem.startMs, problem.seenMs));
+        event.detail = (event.detail + u' ' + before).trimmed();
     }
     return event;
 }

@@ -4,6 +4,7 @@
 #include "models/base/format.h"
 #include "models/client/admin_types.h"
 #include "models/diagnosis/text.h"
+#include "models/problems/time_bounds.h"
 
 #include <algorithm>
 
@@ -83,7 +84,8 @@ Headline headlineOf(const diagnosis::Diagnosis& diagnosis, const QList<GroupEven
         if (headline.beganEarlier && diagnosis.cause() == Cause::Expired && finding.cause > Cause::Stuck)
             headline.sinceMs = std::max(headline.sinceMs, diagnosis.first().sinceMs);
     }
-    const QString time = minuteText(headline.sinceMs, diagnosis.takenMs);
+    const qint64 latestMs = std::min(problems::roundedUpToMinute(headline.sinceMs), diagnosis.takenMs);
+    const QString time = minuteText(headline.beganEarlier ? latestMs : headline.sinceMs, diagnosis.takenMs);
     headline.text = leadOf(finding, headline.beganEarlier ? Text::tr("at least %1").arg(time) : time);
     // Of the changes to the cluster, only the one that fits the diagnosis is named.
     if (const auto named = std::ranges::find(events, finding.changeId, &GroupEvent::changeId);

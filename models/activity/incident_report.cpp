@@ -4,6 +4,7 @@
 #include "models/activity/period_options.h"
 #include "models/activity/reconstructor.h"
 #include "models/activity/text.h"
+#include "models/problems/time_bounds.h"
 #include "models/report/report.h"
 #include "models/series/line.h"
 
@@ -108,8 +109,9 @@ void addChartsTo(report::Report& report, const Incident& incident) {
 }
 
 QString timeOfEvent(const GroupEvent& event) {
-    const QString start = format::dayAndClock(event.timeMs);
-    return event.beganEarlier ? Text::tr("before %1").arg(start) : start;
+    if (!event.beganEarlier)
+        return format::dayAndClock(event.timeMs);
+    return Text::tr("before %1").arg(format::dayAndClock(problems::roundedUpToSecond(event.timeMs)));
 }
 
 QString endOfEvent(const GroupEvent& event) {

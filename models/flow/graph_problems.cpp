@@ -2,6 +2,7 @@
 #include "models/base/format.h"
 #include "models/flow/graph_builder.h"
 #include "models/flow/text.h"
+#include "models/problems/time_bounds.h"
 
 namespace models::flow {
 
@@ -10,8 +11,10 @@ using problems::Problem;
 namespace {
 
 void addProblem(Node& node, const Problem& problem, qint64 nowMs) {
-    const QString start = format::dayAndClock(problem.startMs, false);
-    const QString since = problem.beganEarlier ? Text::tr("It began before %1.") : Text::tr("It began on %1.");
+    const bool beganEarlier = problem.kindBeganEarlier();
+    const qint64 startMs = beganEarlier ? problems::roundedUpToMinute(problem.kindSinceMs()) : problem.kindSinceMs();
+    const QString start = format::dayAndClock(startMs, false);
+    const QString since = beganEarlier ? Text::tr("It began before %1.") : Text::tr("It began on %1.");
     QStringList sentences{sentenceOf(problem), since.arg(start)};
     const bool isMuted = problem.isMuted(nowMs);
     if (isMuted)

@@ -7,6 +7,7 @@
 #include "models/inventory/inventory.h"
 #include "models/inventory/text.h"
 #include "models/maintenance/quotas.h"
+#include "models/problems/time_bounds.h"
 #include "models/topics/setting_arguments.h"
 #include "models/topics/setting_guide.h"
 
@@ -183,13 +184,15 @@ QString authorOf(const ClusterChange& change) {
 
 QString whenOf(const ClusterChange& change, qint64 nowMs) {
     constexpr qint64 kOneMomentMs = 2000;
-    const auto timeText = [nowMs](qint64 timeMs) {
-        return zone::at(timeMs).date() == zone::at(nowMs).date() ? format::clock(timeMs, false)
-                                                                 : format::dayAndClock(timeMs, false);
+    const auto isToday = [nowMs](qint64 timeMs) { return zone::at(timeMs).date() == zone::at(nowMs).date(); };
+    const auto timeText = [&isToday](qint64 timeMs) {
+        return isToday(timeMs) ? format::clock(timeMs, false) : format::dayAndClock(timeMs, false);
     };
     if (change.toMs - change.fromMs <= kOneMomentMs)
         return Text::tr("at %1").arg(timeText(change.fromMs));
-    return Text::tr("between %1 and %2").arg(timeText(change.fromMs), timeText(change.toMs));
+    const qint64 latestMs =
+        isToday(change.toMs) ? problems::roundedUpToSecond(change.toMs) : problems::roundedUpToMinute(change.toMs);
+    return Text::tr("between %1 and %2").arg(timeText(change.fromMs), timeText(latestMs));
 }
 
 QString originOf(const ClusterChange& change, qint64 nowMs) {

@@ -5,6 +5,7 @@
 #include "models/diagnosis/diagnoser.h"
 #include "models/groups/group_table_model.h"
 #include "models/problems/problem.h"
+#include "models/problems/time_bounds.h"
 #include "models/series/past_view.h"
 #include "models/session/cluster_session.h"
 #include "ui/charts/chart_scene.h"
@@ -66,10 +67,12 @@ models::PlainCell verdictCell(const models::session::Group& group, const models:
     if (!status.isAlarming())
         return models::stateCell(text, CellState::Quiet);
     if (problem != nullptr && problem->recoveringSinceMs == 0) {
-        const QDateTime start = models::zone::at(problem->startMs);
+        const bool beganEarlier = problem->kindBeganEarlier();
+        const qint64 latestMs = std::min(models::problems::roundedUpToMinute(problem->kindSinceMs()), problem->seenMs);
+        const QDateTime start = models::zone::at(beganEarlier ? latestMs : problem->kindSinceMs());
         const QString since =
             start.date() == models::zone::today() ? start.toString(u"HH:mm") : models::format::day(start.date());
-        text = (problem->beganEarlier ? ReadersCard::tr("%1 since at least %2") : ReadersCard::tr("%1 since %2"))
+        text = (beganEarlier ? ReadersCard::tr("%1 since at least %2") : ReadersCard::tr("%1 since %2"))
                    .arg(text, since);
     }
     return models::stateCell(text, status.state() == u"error" ? CellState::Error : CellState::Warning);

@@ -28,6 +28,19 @@ class GroupEventsTest : public QObject {
     }
 
 private slots:
+    void aProblemIsTimedFromItsChangeOfKind() {
+        const models::problems::Problem problem{.kind = models::problems::Problem::Kind::Stopped,
+                                                .subject = u"billing"_s,
+                                                .startMs = 60'000,
+                                                .beganEarlier = true,
+                                                .seenMs = 960'000,
+                                                .endMs = 960'000,
+                                                .kindChangedMs = 660'000};
+        const auto event = models::activity::eventsOf(problem.subject, {}, {problem}, 0, problem.endMs).first();
+        QCOMPARE(event.title, u"Stopped for 5 min"_s);
+        QCOMPARE(event.timeMs, problem.kindChangedMs);
+    }
+
     void anOvertakenConsumerIsNotCalledSlowBeforeItsFirstKnownLoss() {
         using models::diagnosis::Cause;
         constexpr qint64 kNowMs = 1'800'000'000'000, kLossMs = kNowMs - 60'000;
