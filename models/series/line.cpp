@@ -48,8 +48,9 @@ std::optional<LineStep> stepAtStartOf(const Piece& piece, const Pieces& pieces) 
     }
     const double surgeRate = kTimesFaster * measuredIn(pieces, startMs - kRateMs, startMs).rate();
     const Measured after = measuredIn(pieces, startMs, startMs + kMinuteMs);
-    const bool surges = after.amount >= kMessagesForRate && after.rate() > surgeRate &&
-                        piece.value() > std::max(surgeRate, after.rate() / 2);
+    const bool isLasting =
+        after.amount >= kMessagesForRate && after.rate() > surgeRate && piece.value() > after.rate() / 2;
+    const bool surges = piece.value() > surgeRate && (isLasting || piece.amount >= kMessagesForRate);
     // The consumer went on at some time during a short piece, so only its end is certainly outside the stall.
     return surges ? std::optional(LineStep{startMs, lengthMs <= kRateMs ? piece.endMs : startMs}) : std::nullopt;
 }

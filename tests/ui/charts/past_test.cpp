@@ -67,6 +67,7 @@ private slots:
         QTest::newRow("it ends between the polls around an edge") << 2000LL << 0.0;
         QTest::newRow("it ends late in a column") << 27'000LL << 0.0;
         QTest::newRow("another partition is still read") << 2000LL << 0.5;
+        QTest::newRow("most of the messages are still read") << 2000LL << 8.0;
     }
     void noReadingIsDrawnIntoAStall() {
         QFETCH(const qint64, intoColumnMs);
