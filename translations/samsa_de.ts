@@ -789,6 +789,8 @@
     <translation>Seitdem wieder normal.</translation></message>
   <message><source>Before that, it got about %1.</source>
     <translation>Davor erhielt es etwa %1.</translation></message>
+  <message><source>Before that, the group had another problem from %1 on.</source>
+    <translation>Davor hatte die Gruppe ab %1 ein anderes Problem.</translation></message>
   <message><source>Both members were replaced</source>
     <translation>Beide Mitglieder wurden ersetzt</translation></message>
   <message><source>By default it shows the last 24 hours. It counts offsets by message timestamp, so Samsa need not have been running. A step says why it is approximate or unknown, and an unknown one is null. A terminal shows a chart, and a pipe gets a table.</source>
@@ -1001,6 +1003,8 @@
     <translation>Geschrieben</translation></message>
   <message><source>Written and read (per second)</source>
     <translation>Geschrieben und gelesen (pro Sekunde)</translation></message>
+  <message><source>a burst at the edge of the step may belong to either side</source>
+    <translation>ein Schub am Rand des Intervalls kann zu beiden Seiten gehören</translation></message>
   <message><source>a member joined</source>
     <translation>dem Beitritt eines Mitglieds</translation></message>
   <message><source>a member joined and left again</source>
@@ -1118,6 +1122,10 @@
     <translation><numerusform>%1 Nachricht</numerusform><numerusform>%1 Nachrichten</numerusform></translation></message>
   <message numerus="yes"><source>%1 partition(s)</source>
     <translation><numerusform>%1 Partition</numerusform><numerusform>%1 Partitionen</numerusform></translation></message>
+  <message><source>%1 since %2</source>
+    <translation>%1 seit %2</translation></message>
+  <message><source>%1 since at least %2</source>
+    <translation>%1 mindestens seit %2</translation></message>
   <message numerus="yes"><source>%1 task(s)</source>
     <translation><numerusform>%1 Task</numerusform><numerusform>%1 Tasks</numerusform></translation></message>
   <message><source>%1%</source>
@@ -1248,6 +1256,8 @@
     <translation>Samsa wurde vor dem Senden beendet</translation></message>
   <message><source>Samsa has not checked this yet.</source>
     <translation>Samsa hat das noch nicht geprüft.</translation></message>
+  <message><source>Samsa last saw a problem on %1, and has not checked it again yet.</source>
+    <translation>Samsa hat zuletzt am %1 ein Problem gesehen und es noch nicht wieder geprüft.</translation></message>
   <message><source>Set the webhook of %1</source>
     <translation>Webhook von %1 festlegen</translation></message>
   <message><source>Set the webhook of %1</source><comment>done</comment>
@@ -6041,8 +6051,8 @@
     <translation>Ein statisches Mitglied behält seine Partitionen, bis seine Sitzung abläuft.</translation></message>
   <message><source>Abort the hanging transaction.</source>
     <translation>Brechen Sie die hängende Transaktion ab.</translation></message>
-  <message numerus="yes"><source>About %Ln message(s) were deleted before the group read them, and perhaps more earlier.</source>
-    <translation><numerusform>Etwa %Ln Nachricht wurde gelöscht, bevor die Gruppe sie gelesen hat, und zuvor womöglich weitere.</numerusform><numerusform>Etwa %Ln Nachrichten wurden gelöscht, bevor die Gruppe sie gelesen hat, und zuvor womöglich weitere.</numerusform></translation></message>
+  <message numerus="yes"><source>About %Ln message(s) were deleted before the group read them, and perhaps more.</source>
+    <translation><numerusform>Etwa %Ln Nachricht wurde gelöscht, bevor die Gruppe sie gelesen hat, womöglich auch mehr.</numerusform><numerusform>Etwa %Ln Nachrichten wurden gelöscht, bevor die Gruppe sie gelesen hat, womöglich auch mehr.</numerusform></translation></message>
   <message numerus="yes"><source>About %Ln message(s) were deleted before the group read them.</source>
     <translation><numerusform>Etwa %Ln Nachricht wurde gelöscht, bevor die Gruppe sie gelesen hat.</numerusform><numerusform>Etwa %Ln Nachrichten wurden gelöscht, bevor die Gruppe sie gelesen hat.</numerusform></translation></message>
   <message><source>Add a fifth consumer.</source>
@@ -6243,6 +6253,12 @@
     <translation>Samsa beobachtet diese Gruppe noch.</translation></message>
   <message><source>Samsa sees progress only through commits. The consumers may have started at the end, or may store their offsets elsewhere.</source>
     <translation>Samsa erkennt Fortschritt nur an Commits. Die Consumer haben vielleicht am Ende begonnen oder speichern ihre Offsets anderswo.</translation></message>
+  <message numerus="yes"><source>Since %1, about %Ln message(s) were deleted before the group read them, and perhaps more earlier.</source>
+    <translation><numerusform>Seit %1 wurde etwa %Ln Nachricht gelöscht, bevor die Gruppe sie gelesen hat, und zuvor womöglich weitere.</numerusform><numerusform>Seit %1 wurden etwa %Ln Nachrichten gelöscht, bevor die Gruppe sie gelesen hat, und zuvor womöglich weitere.</numerusform></translation></message>
+  <message numerus="yes"><source>Since %1, about %Ln message(s) were deleted before the group read them.</source>
+    <translation><numerusform>Seit %1 wurde etwa %Ln Nachricht gelöscht, bevor die Gruppe sie gelesen hat.</numerusform><numerusform>Seit %1 wurden etwa %Ln Nachrichten gelöscht, bevor die Gruppe sie gelesen hat.</numerusform></translation></message>
+  <message numerus="yes"><source>Since %1, up to %Ln message(s) were deleted before the group read them.</source>
+    <translation><numerusform>Seit %1 wurde bis zu %Ln Nachricht gelöscht, bevor die Gruppe sie gelesen hat.</numerusform><numerusform>Seit %1 wurden bis zu %Ln Nachrichten gelöscht, bevor die Gruppe sie gelesen hat.</numerusform></translation></message>
   <message><source>Since about %1, they have been writing %2, up from %3 in the previous %4.</source>
     <translation>Seit etwa %1 schreiben sie %2. Im Zeitraum davor (%4) waren es %3.</translation></message>
   <message><source>Skip the message if the consumer's log names it.</source>
@@ -16807,6 +16823,8 @@
     <translation>%1 hat %2.</translation></message>
   <message><source>%1 has ACLs, but %2.</source>
     <translation>%1 hat ACLs, aber %2.</translation></message>
+  <message><source>%1 has ACLs, but matches no topic.</source>
+    <translation>%1 hat ACLs, passt aber zu keinem Topic.</translation></message>
   <message><source>%1 has ACLs, but no login.</source>
     <translation>%1 hat ACLs, aber keine Anmeldung.</translation></message>
   <message><source>%1 has lost its place in %2, so it may skip the remaining messages when it starts.</source>
@@ -16851,10 +16869,10 @@
     <translation><numerusform>%n ACL kann auf keinen Client passen, daher erhält niemand Zugriff.</numerusform><numerusform>%n ACLs können auf keinen Client passen, daher erhält niemand Zugriff.</numerusform></translation></message>
   <message numerus="yes"><source>%n denial(s) can match no client, so nobody is refused.</source>
     <translation><numerusform>%n Verbot kann auf keinen Client passen, daher wird niemand abgewiesen.</numerusform><numerusform>%n Verbote können auf keinen Client passen, daher wird niemand abgewiesen.</numerusform></translation></message>
+  <message numerus="yes"><source>%n name(s) have ACLs, but match no topic.</source>
+    <translation><numerusform>%n Name hat ACLs, passt aber zu keinem Topic.</numerusform><numerusform>%n Namen haben ACLs, passen aber zu keinem Topic.</numerusform></translation></message>
   <message numerus="yes"><source>%n other check(s)</source>
     <translation><numerusform>%n weiterer Prüfpunkt</numerusform><numerusform>%n weitere Prüfpunkte</numerusform></translation></message>
-  <message numerus="yes"><source>%n topic(s) have ACLs, but do not exist.</source>
-    <translation><numerusform>%n Topic hat ACLs, existiert aber nicht.</numerusform><numerusform>%n Topics haben ACLs, existieren aber nicht.</numerusform></translation></message>
   <message><source>A hanging transaction stops compaction in %1.</source>
     <translation>Eine hängende Transaktion hält die Compaction in %1 auf.</translation></message>
   <message><source>A leader serves the producers and consumers of its partition. Other replicas are in sync and could lead.</source>
@@ -16865,6 +16883,8 @@
     <translation>Eine Partition ist offline, solange ihr Broker gestoppt ist, und geht mit dessen Datenträger verloren.</translation></message>
   <message><source>A producer, a tool or a consumer without a group may rely on these ACLs, and would be refused. Kafka does not report such clients.</source>
     <translation>Ein Producer, ein Werkzeug oder ein Consumer ohne Gruppe ist vielleicht auf diese ACLs angewiesen und würde abgewiesen. Kafka meldet solche Clients nicht.</translation></message>
+  <message><source>A replica that falls behind catches up slowly, or never.</source>
+    <translation>Ein Replikat, das zurückfällt, holt langsam oder nie auf.</translation></message>
   <message><source>A sample of the newest messages shrinks by more than half with zstd.</source>
     <translation>Eine Stichprobe der neuesten Nachrichten schrumpft mit zstd um mehr als die Hälfte.</translation></message>
   <message><source>A timestamp in the future stops retention in %1.</source>
@@ -17019,6 +17039,8 @@
     <translation>Geben Sie jedem Client seine ACLs, und schalten Sie dann allow.everyone.if.no.acl.found aus.</translation></message>
   <message><source>Give each client the ACLs for its own topics, and then delete the broad ones. Kafka does not say which clients rely on them.</source>
     <translation>Geben Sie jedem Client die ACLs für seine eigenen Topics, und löschen Sie dann die weitreichenden. Kafka meldet nicht, welche Clients auf sie angewiesen sind.</translation></message>
+  <message><source>Give the clients of %1 their own ACLs, and then delete the broad ones. Kafka does not say who these clients are.</source>
+    <translation>Geben Sie den Clients von %1 eigene ACLs und löschen Sie dann die weitreichenden. Kafka sagt nicht, wer diese Clients sind.</translation></message>
   <message><source>Group</source>
     <translation>Gruppe</translation></message>
   <message numerus="yes"><source>Hanging transactions stop compaction in %Ln topic(s).</source>
@@ -17049,6 +17071,8 @@
     <translation>Bewahren Sie die Nachrichten länger auf, und lassen Sie die Gruppe bei der ältesten fortfahren.</translation></message>
   <message><source>Keep the messages longer, so that the group can catch up.</source>
     <translation>Bewahren Sie die Nachrichten länger auf, damit die Gruppe aufholen kann.</translation></message>
+  <message><source>Keeps</source>
+    <translation>Behält</translation></message>
   <message><source>Kind</source>
     <translation>Art</translation></message>
   <message><source>Largest partition</source>
@@ -17067,10 +17091,10 @@
     <translation>Grenze</translation></message>
   <message><source>Limit the size</source>
     <translation>Größe begrenzen</translation></message>
-  <message><source>Limit the size of %1, so that new messages push out the oldest.</source>
-    <translation>Begrenzen Sie die Größe von %1, damit neue Nachrichten die ältesten verdrängen.</translation></message>
-  <message numerus="yes"><source>Limit the size of %Ln topic(s), so that new messages push out the oldest.</source>
-    <translation><numerusform>Begrenzen Sie die Größe von %Ln Topic, damit neue Nachrichten die ältesten verdrängen.</numerusform><numerusform>Begrenzen Sie die Größe von %Ln Topics, damit neue Nachrichten die ältesten verdrängen.</numerusform></translation></message>
+  <message><source>Limit the size of %1. About %2 of messages will remain.</source>
+    <translation>Begrenzen Sie die Größe von %1. Es bleiben die Nachrichten von etwa %2.</translation></message>
+  <message numerus="yes"><source>Limit the size of %Ln topic(s). %1 will keep the least, about %2 of messages.</source>
+    <translation><numerusform>Begrenzen Sie die Größe von %Ln Topic. %1 behält am wenigsten, nämlich die Nachrichten von etwa %2.</numerusform><numerusform>Begrenzen Sie die Größe von %Ln Topics. %1 behält am wenigsten, nämlich die Nachrichten von etwa %2.</numerusform></translation></message>
   <message><source>Limit the size of each partition. Nothing is deleted now.</source>
     <translation>Begrenzen Sie die Größe jeder Partition. Jetzt wird nichts gelöscht.</translation></message>
   <message><source>Lists the trouble that has not happened yet, worst first, and changes nothing. It exits with 3 if a severe finding is not accepted, or if the login's rights or an outage hid something.</source>
@@ -17151,6 +17175,10 @@
     <translation>Erhöhen Sie die Zahl der Replikate von %1 auf %2.</translation></message>
   <message><source>Reason</source>
     <translation>Grund</translation></message>
+  <message><source>Remove the throttle.</source>
+    <translation>Entfernen Sie die Drosselung.</translation></message>
+  <message><source>Remove throttle</source>
+    <translation>Drosselung entfernen</translation></message>
   <message><source>Reopen</source>
     <translation>Wieder öffnen</translation></message>
   <message><source>Reopen the finding %1</source>
@@ -17159,12 +17187,16 @@
     <translation>Befund %1 wieder geöffnet</translation></message>
   <message><source>Replace each denial with one that Kafka can match, as its reason says.</source>
     <translation>Ersetzen Sie jedes Verbot durch eines, das Kafka anwenden kann, wie es der jeweilige Grund beschreibt.</translation></message>
-  <message numerus="yes"><source>Replace the broad ACLs with %n narrower one(s), for what groups read and for each topic that anyone wrote to in the last day.</source>
-    <translation><numerusform>Ersetzen Sie die weitreichenden ACLs durch %n engere für das, was Gruppen lesen, und für jedes Topic, in das in den letzten 24 Stunden irgendjemand geschrieben hat.</numerusform><numerusform>Ersetzen Sie die weitreichenden ACLs durch %n engere für das, was Gruppen lesen, und für jedes Topic, in das in den letzten 24 Stunden irgendjemand geschrieben hat.</numerusform></translation></message>
+  <message numerus="yes"><source>Replace the broad ACLs with %n narrower one(s), without Write.</source>
+    <translation><numerusform>Ersetzen Sie die weitreichenden ACLs durch %n engere ohne Write.</numerusform><numerusform>Ersetzen Sie die weitreichenden ACLs durch %n engere ohne Write.</numerusform></translation></message>
   <message><source>Replicas</source>
     <translation>Replikate</translation></message>
+  <message><source>Replication of %1 is still throttled, although no partition is moving.</source>
+    <translation>Die Replikation von %1 ist noch gedrosselt, obwohl keine Partition verschoben wird.</translation></message>
   <message><source>Reset offsets</source>
     <translation>Offsets zurücksetzen</translation></message>
+  <message><source>Retention deletes only whole segments, so the disk would fill even if the topics were limited to half their size.</source>
+    <translation>Die Retention löscht nur ganze Segmente. Der Datenträger liefe daher selbst dann voll, wenn die Topics auf ihre halbe Größe begrenzt würden.</translation></message>
   <message><source>Review a cluster</source>
     <translation>Einen Cluster auf Risiken prüfen</translation></message>
   <message><source>Review of risks</source>
@@ -17175,6 +17207,8 @@
     <translation>Betreiben Sie drei Controller.</translation></message>
   <message><source>Samsa cannot fix this itself. %1</source>
     <translation>Samsa kann das nicht selbst beheben. %1</translation></message>
+  <message><source>Samsa does not choose the size limit of a compacted, tiered or internal topic, or of one whose size is unknown.</source>
+    <translation>Samsa wählt keine Größengrenze für Topics, die kompaktiert oder intern sind, Tiered Storage nutzen oder deren Größe unbekannt ist.</translation></message>
   <message><source>Set %1 to %2 on %3.</source>
     <translation>Setzen Sie %1 bei %3 auf %2.</translation></message>
   <message><source>Set %1 to %2 on all brokers.</source>
@@ -17271,8 +17305,6 @@
     <translation>Der Log Cleaner wartet, bis der neue Teil einer Partition min.cleanable.dirty.ratio übersteigt.</translation></message>
   <message><source>The messages at its offsets were deleted, so auto.offset.reset decides where it continues.</source>
     <translation>Die Nachrichten an ihren Offsets wurden gelöscht, daher entscheidet auto.offset.reset, wo die Gruppe fortfährt.</translation></message>
-  <message><source>The topic %1 has ACLs, but does not exist.</source>
-    <translation>Das Topic %1 hat ACLs, existiert aber nicht.</translation></message>
   <message><source>This is not certain, because %1.</source>
     <translation>Das ist nicht sicher. Grund: %1.</translation></message>
   <message numerus="yes"><source>Timestamps in the future stop retention in %Ln topic(s).</source>
@@ -17309,6 +17341,8 @@
     <translation>Wer eine Anmeldung mit diesem Namen erhält, erbt diese Rechte.</translation></message>
   <message><source>Why the risk is acceptable.</source>
     <translation>Warum das Risiko vertretbar ist.</translation></message>
+  <message><source>With the size limits that Samsa can set, the disk would fill about as soon.</source>
+    <translation>Mit den Größengrenzen, die Samsa setzen kann, liefe der Datenträger etwa genauso bald voll.</translation></message>
   <message><source>Without a quorum, no leader is elected and no topic can be changed.</source>
     <translation>Ohne Quorum wird kein Leader gewählt, und kein Topic kann geändert werden.</translation></message>
   <message><source>Writes with acks=all need every replica, so one stopped broker blocks them.</source>
@@ -17353,6 +17387,8 @@
     <translation>der Wert stammt aus einer Stichprobe der neuesten Nachrichten</translation></message>
   <message><source>it is estimated from the messages' timestamps until Samsa has measured this disk for three days</source>
     <translation>der Wert wird aus den Zeitstempeln der Nachrichten geschätzt, bis Samsa diesen Datenträger drei Tage lang gemessen hat</translation></message>
+  <message><source>it is written with old timestamps</source>
+    <translation>es wird mit alten Zeitstempeln beschrieben</translation></message>
   <message><source>less than a day</source>
     <translation>weniger als einem Tag</translation></message>
   <message><source>name one of these findings: %1</source>
@@ -17453,6 +17489,8 @@
     <translation>diese Anmeldung darf %1 nicht lesen</translation></message>
   <message><source>this was not checked, because %1</source>
     <translation>das wurde nicht geprüft (Grund: %1)</translation></message>
+  <message><source>throttles that no move needs</source>
+    <translation>Drosselungen, die keine Verschiebung braucht</translation></message>
   <message><source>topics that are neither written nor read</source>
     <translation>Topics, die weder beschrieben noch gelesen werden</translation></message>
   <message><source>topics that are never compacted</source>
@@ -30648,6 +30686,8 @@
 </context>
 <context>
   <name>ui::overview::HappenedCard</name>
+  <message><source>Before that, the group had another problem from %1 on.</source>
+    <translation>Davor hatte die Gruppe ab %1 ein anderes Problem.</translation></message>
   <message><source>No earlier problems.</source>
     <translation>Keine früheren Probleme.</translation></message>
   <message><source>Show %1 more</source>

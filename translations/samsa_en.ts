@@ -326,8 +326,8 @@
 </context>
 <context>
   <name>Diagnosis</name>
-  <message numerus="yes"><source>About %Ln message(s) were deleted before the group read them, and perhaps more earlier.</source>
-    <translation><numerusform>About %Ln message was deleted before the group read it, and perhaps more earlier.</numerusform><numerusform>About %Ln messages were deleted before the group read them, and perhaps more earlier.</numerusform></translation></message>
+  <message numerus="yes"><source>About %Ln message(s) were deleted before the group read them, and perhaps more.</source>
+    <translation><numerusform>About %Ln message was deleted before the group read it, and perhaps more.</numerusform><numerusform>About %Ln messages were deleted before the group read them, and perhaps more.</numerusform></translation></message>
   <message numerus="yes"><source>About %Ln message(s) were deleted before the group read them.</source>
     <translation><numerusform>About %Ln message was deleted before the group read it.</numerusform><numerusform>About %Ln messages were deleted before the group read them.</numerusform></translation></message>
   <message numerus="yes"><source>In that time a member has left at least %Ln time(s). The last one seen was %1 on %2, at %3.</source>
@@ -342,6 +342,12 @@
     <translation><numerusform>Its members have joined again %Ln time, about every %1.</numerusform><numerusform>Its members have joined again %Ln times, about every %1.</numerusform></translation></message>
   <message numerus="yes"><source>Samsa has seen no acknowledgement for %1, although messages wait and Kafka still counts %Ln member(s) as alive.</source>
     <translation><numerusform>Samsa has seen no acknowledgement for %1, although messages wait and Kafka still counts %Ln member as alive.</numerusform><numerusform>Samsa has seen no acknowledgement for %1, although messages wait and Kafka still counts %Ln members as alive.</numerusform></translation></message>
+  <message numerus="yes"><source>Since %1, about %Ln message(s) were deleted before the group read them, and perhaps more earlier.</source>
+    <translation><numerusform>Since %1, about %Ln message was deleted before the group read it, and perhaps more earlier.</numerusform><numerusform>Since %1, about %Ln messages were deleted before the group read them, and perhaps more earlier.</numerusform></translation></message>
+  <message numerus="yes"><source>Since %1, about %Ln message(s) were deleted before the group read them.</source>
+    <translation><numerusform>Since %1, about %Ln message was deleted before the group read it.</numerusform><numerusform>Since %1, about %Ln messages were deleted before the group read them.</numerusform></translation></message>
+  <message numerus="yes"><source>Since %1, up to %Ln message(s) were deleted before the group read them.</source>
+    <translation><numerusform>Since %1, up to %Ln message was deleted before the group read it.</numerusform><numerusform>Since %1, up to %Ln messages were deleted before the group read them.</numerusform></translation></message>
   <message numerus="yes"><source>The group has %Ln member(s), but none has that assignment.</source>
     <translation><numerusform>The group has %Ln member, but it does not have that assignment.</numerusform><numerusform>The group has %Ln members, but none has that assignment.</numerusform></translation></message>
   <message numerus="yes"><source>Up to %Ln message(s) were deleted before the group read them.</source>
@@ -743,10 +749,10 @@
     <translation><numerusform>%n ACL can match no client, so nobody gains access.</numerusform><numerusform>%n ACLs can match no client, so nobody gains access.</numerusform></translation></message>
   <message numerus="yes"><source>%n denial(s) can match no client, so nobody is refused.</source>
     <translation><numerusform>%n denial can match no client, so nobody is refused.</numerusform><numerusform>%n denials can match no client, so nobody is refused.</numerusform></translation></message>
+  <message numerus="yes"><source>%n name(s) have ACLs, but match no topic.</source>
+    <translation><numerusform>%n name has ACLs, but matches no topic.</numerusform><numerusform>%n names have ACLs, but match no topic.</numerusform></translation></message>
   <message numerus="yes"><source>%n other check(s)</source>
     <translation><numerusform>%n other check</numerusform><numerusform>%n other checks</numerusform></translation></message>
-  <message numerus="yes"><source>%n topic(s) have ACLs, but do not exist.</source>
-    <translation><numerusform>%n topic has ACLs, but does not exist.</numerusform><numerusform>%n topics have ACLs, but do not exist.</numerusform></translation></message>
   <message numerus="yes"><source>Abort %Ln transaction(s).</source>
     <translation><numerusform>Abort %Ln transaction.</numerusform><numerusform>Abort %Ln transactions.</numerusform></translation></message>
   <message numerus="yes"><source>Broker %1's disk will be full in %2, and %Ln other disk(s) within a month.</source>
@@ -765,12 +771,12 @@
     <translation><numerusform>In %Ln topic, one partition holds far more than the others.</numerusform><numerusform>In %Ln topics, one partition holds far more than the others.</numerusform></translation></message>
   <message numerus="yes"><source>Let other replicas lead %Ln partition(s). No data is copied.</source>
     <translation><numerusform>Let other replicas lead %Ln partition. No data is copied.</numerusform><numerusform>Let other replicas lead %Ln partitions. No data is copied.</numerusform></translation></message>
-  <message numerus="yes"><source>Limit the size of %Ln topic(s), so that new messages push out the oldest.</source>
-    <translation><numerusform>Limit the size of %Ln topic, so that new messages push out the oldest.</numerusform><numerusform>Limit the size of %Ln topics, so that new messages push out the oldest.</numerusform></translation></message>
+  <message numerus="yes"><source>Limit the size of %Ln topic(s). %1 will keep the least, about %2 of messages.</source>
+    <translation><numerusform>Limit the size of %Ln topic. %1 will keep the least, about %2 of messages.</numerusform><numerusform>Limit the size of %Ln topics. %1 will keep the least, about %2 of messages.</numerusform></translation></message>
   <message numerus="yes"><source>Move %Ln partition(s) (%1) to brokers that hold less.</source>
     <translation><numerusform>Move %Ln partition (%1) to brokers that hold less.</numerusform><numerusform>Move %Ln partitions (%1) to brokers that hold less.</numerusform></translation></message>
-  <message numerus="yes"><source>Replace the broad ACLs with %n narrower one(s), for what groups read and for each topic that anyone wrote to in the last day.</source>
-    <translation><numerusform>Replace the broad ACLs with %n narrower one, for what groups read and for each topic that anyone wrote to in the last day.</numerusform><numerusform>Replace the broad ACLs with %n narrower ones, for what groups read and for each topic that anyone wrote to in the last day.</numerusform></translation></message>
+  <message numerus="yes"><source>Replace the broad ACLs with %n narrower one(s), without Write.</source>
+    <translation><numerusform>Replace the broad ACLs with %n narrower one, without Write.</numerusform><numerusform>Replace the broad ACLs with %n narrower ones, without Write.</numerusform></translation></message>
   <message numerus="yes"><source>Spread %Ln partition(s) over the racks.</source>
     <translation><numerusform>Spread %Ln partition over the racks.</numerusform><numerusform>Spread %Ln partitions over the racks.</numerusform></translation></message>
   <message numerus="yes"><source>Stopping one controller would lose the quorum: it has only %n voter(s).</source>

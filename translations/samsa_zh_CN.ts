@@ -789,6 +789,8 @@
     <translation>此后恢复正常。</translation></message>
   <message><source>Before that, it got about %1.</source>
     <translation>此前约为%1。</translation></message>
+  <message><source>Before that, the group had another problem from %1 on.</source>
+    <translation>在此之前，该组自 %1 起存在另一个问题。</translation></message>
   <message><source>Both members were replaced</source>
     <translation>两个成员均被替换</translation></message>
   <message><source>By default it shows the last 24 hours. It counts offsets by message timestamp, so Samsa need not have been running. A step says why it is approximate or unknown, and an unknown one is null. A terminal shows a chart, and a pipe gets a table.</source>
@@ -1001,6 +1003,8 @@
     <translation>写入</translation></message>
   <message><source>Written and read (per second)</source>
     <translation>写入和读取（每秒）</translation></message>
+  <message><source>a burst at the edge of the step may belong to either side</source>
+    <translation>时间段边界上的突发消息可能属于任意一侧</translation></message>
   <message><source>a member joined</source>
     <translation>一个成员加入</translation></message>
   <message><source>a member joined and left again</source>
@@ -1118,6 +1122,10 @@
     <translation><numerusform>%1 条消息</numerusform></translation></message>
   <message numerus="yes"><source>%1 partition(s)</source>
     <translation><numerusform>%1 个分区</numerusform></translation></message>
+  <message><source>%1 since %2</source>
+    <translation>%1（自 %2 起）</translation></message>
+  <message><source>%1 since at least %2</source>
+    <translation>%1，至少自 %2 起</translation></message>
   <message numerus="yes"><source>%1 task(s)</source>
     <translation><numerusform>%1 个任务</numerusform></translation></message>
   <message><source>%1%</source>
@@ -1248,6 +1256,8 @@
     <translation>Samsa 在发送前已关闭</translation></message>
   <message><source>Samsa has not checked this yet.</source>
     <translation>Samsa 尚未检查此项。</translation></message>
+  <message><source>Samsa last saw a problem on %1, and has not checked it again yet.</source>
+    <translation>Samsa 上次在 %1 发现问题，尚未再次检查。</translation></message>
   <message><source>Set the webhook of %1</source>
     <translation>设置 %1 的 Webhook</translation></message>
   <message><source>Set the webhook of %1</source><comment>done</comment>
@@ -6041,8 +6051,8 @@
     <translation>静态成员在会话超时前会一直保留其分区。</translation></message>
   <message><source>Abort the hanging transaction.</source>
     <translation>请中止悬挂的事务。</translation></message>
-  <message numerus="yes"><source>About %Ln message(s) were deleted before the group read them, and perhaps more earlier.</source>
-    <translation><numerusform>约 %Ln 条消息在该组读取之前已被删除，更早之前可能还有更多。</numerusform></translation></message>
+  <message numerus="yes"><source>About %Ln message(s) were deleted before the group read them, and perhaps more.</source>
+    <translation><numerusform>约 %Ln 条消息在该组读取之前已被删除，可能还有更多。</numerusform></translation></message>
   <message numerus="yes"><source>About %Ln message(s) were deleted before the group read them.</source>
     <translation><numerusform>约 %Ln 条消息在该组读取之前已被删除。</numerusform></translation></message>
   <message><source>Add a fifth consumer.</source>
@@ -6243,6 +6253,12 @@
     <translation>Samsa 仍在观察此组。</translation></message>
   <message><source>Samsa sees progress only through commits. The consumers may have started at the end, or may store their offsets elsewhere.</source>
     <translation>Samsa 只能通过提交了解进度。消费者可能是从末尾开始读取的，也可能把偏移量保存在别处。</translation></message>
+  <message numerus="yes"><source>Since %1, about %Ln message(s) were deleted before the group read them, and perhaps more earlier.</source>
+    <translation><numerusform>自 %1 起，约 %Ln 条消息在该组读取之前已被删除，更早时可能还有更多。</numerusform></translation></message>
+  <message numerus="yes"><source>Since %1, about %Ln message(s) were deleted before the group read them.</source>
+    <translation><numerusform>自 %1 起，约 %Ln 条消息在该组读取之前已被删除。</numerusform></translation></message>
+  <message numerus="yes"><source>Since %1, up to %Ln message(s) were deleted before the group read them.</source>
+    <translation><numerusform>自 %1 起，最多 %Ln 条消息在该组读取之前已被删除。</numerusform></translation></message>
   <message><source>Since about %1, they have been writing %2, up from %3 in the previous %4.</source>
     <translation>大约从 %1 起，写入速率升至 %2，而此前 %4 内为 %3。</translation></message>
   <message><source>Skip the message if the consumer's log names it.</source>
@@ -16807,6 +16823,8 @@
     <translation>%1 拥有%2。</translation></message>
   <message><source>%1 has ACLs, but %2.</source>
     <translation>%1 有 ACL，但%2。</translation></message>
+  <message><source>%1 has ACLs, but matches no topic.</source>
+    <translation>%1 有 ACL，但不匹配任何主题。</translation></message>
   <message><source>%1 has ACLs, but no login.</source>
     <translation>%1 有 ACL，但没有登录身份。</translation></message>
   <message><source>%1 has lost its place in %2, so it may skip the remaining messages when it starts.</source>
@@ -16851,10 +16869,10 @@
     <translation><numerusform>%n 条 ACL 无法匹配任何客户端，因此没有人获得访问权限。</numerusform></translation></message>
   <message numerus="yes"><source>%n denial(s) can match no client, so nobody is refused.</source>
     <translation><numerusform>%n 条拒绝规则无法匹配任何客户端，因此没有人被拒绝。</numerusform></translation></message>
+  <message numerus="yes"><source>%n name(s) have ACLs, but match no topic.</source>
+    <translation><numerusform>%n 个名称有 ACL，但不匹配任何主题。</numerusform></translation></message>
   <message numerus="yes"><source>%n other check(s)</source>
     <translation><numerusform>其他 %n 个检查项</numerusform></translation></message>
-  <message numerus="yes"><source>%n topic(s) have ACLs, but do not exist.</source>
-    <translation><numerusform>%n 个主题有 ACL，但并不存在。</numerusform></translation></message>
   <message><source>A hanging transaction stops compaction in %1.</source>
     <translation>一个悬挂事务阻止了 %1 的压实。</translation></message>
   <message><source>A leader serves the producers and consumers of its partition. Other replicas are in sync and could lead.</source>
@@ -16865,6 +16883,8 @@
     <translation>Broker 停止期间其分区会离线；该 Broker 的磁盘损坏时，分区也随之丢失。</translation></message>
   <message><source>A producer, a tool or a consumer without a group may rely on these ACLs, and would be refused. Kafka does not report such clients.</source>
     <translation>生产者、工具或不属于任何组的消费者可能依赖这些 ACL，并会被拒绝。Kafka 不会报告此类客户端。</translation></message>
+  <message><source>A replica that falls behind catches up slowly, or never.</source>
+    <translation>落后的副本追赶得很慢，甚至永远追不上。</translation></message>
   <message><source>A sample of the newest messages shrinks by more than half with zstd.</source>
     <translation>最新消息的样本经 zstd 压缩后缩小了一半以上。</translation></message>
   <message><source>A timestamp in the future stops retention in %1.</source>
@@ -17019,6 +17039,8 @@
     <translation>为每个客户端添加所需的 ACL，然后关闭 allow.everyone.if.no.acl.found。</translation></message>
   <message><source>Give each client the ACLs for its own topics, and then delete the broad ones. Kafka does not say which clients rely on them.</source>
     <translation>为每个客户端添加其自身主题的 ACL，然后删除过宽的 ACL。Kafka 不会报告哪些客户端依赖这些 ACL。</translation></message>
+  <message><source>Give the clients of %1 their own ACLs, and then delete the broad ones. Kafka does not say who these clients are.</source>
+    <translation>请为 %1 的客户端单独授予 ACL，然后删除过宽的 ACL。Kafka 不会说明这些客户端是谁。</translation></message>
   <message><source>Group</source>
     <translation>组</translation></message>
   <message numerus="yes"><source>Hanging transactions stop compaction in %Ln topic(s).</source>
@@ -17049,6 +17071,8 @@
     <translation>延长消息的保留时间，并让该组从最旧的消息继续。</translation></message>
   <message><source>Keep the messages longer, so that the group can catch up.</source>
     <translation>延长消息的保留时间，以便该组追上。</translation></message>
+  <message><source>Keeps</source>
+    <translation>保留时长</translation></message>
   <message><source>Kind</source>
     <translation>类型</translation></message>
   <message><source>Largest partition</source>
@@ -17067,10 +17091,10 @@
     <translation>上限</translation></message>
   <message><source>Limit the size</source>
     <translation>限制大小</translation></message>
-  <message><source>Limit the size of %1, so that new messages push out the oldest.</source>
-    <translation>限制 %1 的大小，让新消息挤出最旧的消息。</translation></message>
-  <message numerus="yes"><source>Limit the size of %Ln topic(s), so that new messages push out the oldest.</source>
-    <translation><numerusform>限制 %Ln 个主题的大小，让新消息挤出最旧的消息。</numerusform></translation></message>
+  <message><source>Limit the size of %1. About %2 of messages will remain.</source>
+    <translation>请限制 %1 的大小。将保留约 %2 的消息。</translation></message>
+  <message numerus="yes"><source>Limit the size of %Ln topic(s). %1 will keep the least, about %2 of messages.</source>
+    <translation><numerusform>请限制 %Ln 个主题的大小。%1 保留得最少，约为 %2 的消息。</numerusform></translation></message>
   <message><source>Limit the size of each partition. Nothing is deleted now.</source>
     <translation>限制每个分区的大小。现在不会删除任何内容。</translation></message>
   <message><source>Lists the trouble that has not happened yet, worst first, and changes nothing. It exits with 3 if a severe finding is not accepted, or if the login's rights or an outage hid something.</source>
@@ -17151,6 +17175,10 @@
     <translation>将 %1 的副本数增至 %2。</translation></message>
   <message><source>Reason</source>
     <translation>原因</translation></message>
+  <message><source>Remove the throttle.</source>
+    <translation>请移除限流。</translation></message>
+  <message><source>Remove throttle</source>
+    <translation>移除限流</translation></message>
   <message><source>Reopen</source>
     <translation>重新打开</translation></message>
   <message><source>Reopen the finding %1</source>
@@ -17159,12 +17187,16 @@
     <translation>已重新打开风险项 %1</translation></message>
   <message><source>Replace each denial with one that Kafka can match, as its reason says.</source>
     <translation>根据所列原因，将每条拒绝规则替换为 Kafka 能够匹配的规则。</translation></message>
-  <message numerus="yes"><source>Replace the broad ACLs with %n narrower one(s), for what groups read and for each topic that anyone wrote to in the last day.</source>
-    <translation><numerusform>将过宽的 ACL 替换为 %n 条范围更小的 ACL，涵盖各组读取的内容，以及最近一天内有任何人写入的每个主题。</numerusform></translation></message>
+  <message numerus="yes"><source>Replace the broad ACLs with %n narrower one(s), without Write.</source>
+    <translation><numerusform>请用 %n 条范围更窄且不含 Write 的 ACL 替换过宽的 ACL。</numerusform></translation></message>
   <message><source>Replicas</source>
     <translation>副本</translation></message>
+  <message><source>Replication of %1 is still throttled, although no partition is moving.</source>
+    <translation>虽然没有分区在迁移，%1 的复制仍被限流。</translation></message>
   <message><source>Reset offsets</source>
     <translation>重置偏移量</translation></message>
+  <message><source>Retention deletes only whole segments, so the disk would fill even if the topics were limited to half their size.</source>
+    <translation>保留策略只删除完整的日志段，因此即使把主题限制为现有大小的一半，磁盘仍会写满。</translation></message>
   <message><source>Review a cluster</source>
     <translation>巡检集群</translation></message>
   <message><source>Review of risks</source>
@@ -17175,6 +17207,8 @@
     <translation>运行三个控制器。</translation></message>
   <message><source>Samsa cannot fix this itself. %1</source>
     <translation>Samsa 无法自行修复此问题。%1</translation></message>
+  <message><source>Samsa does not choose the size limit of a compacted, tiered or internal topic, or of one whose size is unknown.</source>
+    <translation>对于压实主题、分层存储主题、内部主题以及大小未知的主题，Samsa 不会选择大小上限。</translation></message>
   <message><source>Set %1 to %2 on %3.</source>
     <translation>将 %3 的 %1 设为 %2。</translation></message>
   <message><source>Set %1 to %2 on all brokers.</source>
@@ -17271,8 +17305,6 @@
     <translation>日志清理器会等到分区中新数据的比例超过 min.cleanable.dirty.ratio。</translation></message>
   <message><source>The messages at its offsets were deleted, so auto.offset.reset decides where it continues.</source>
     <translation>该组偏移量处的消息已被删除，因此由 auto.offset.reset 决定从何处继续。</translation></message>
-  <message><source>The topic %1 has ACLs, but does not exist.</source>
-    <translation>主题 %1 有 ACL，但并不存在。</translation></message>
   <message><source>This is not certain, because %1.</source>
     <translation>这并不确定。原因：%1。</translation></message>
   <message numerus="yes"><source>Timestamps in the future stop retention in %Ln topic(s).</source>
@@ -17309,6 +17341,8 @@
     <translation>任何获得同名登录身份的人都会继承这些权限。</translation></message>
   <message><source>Why the risk is acceptable.</source>
     <translation>该风险可以接受的理由。</translation></message>
+  <message><source>With the size limits that Samsa can set, the disk would fill about as soon.</source>
+    <translation>即使采用 Samsa 能设置的大小上限，磁盘写满的时间也差不多。</translation></message>
   <message><source>Without a quorum, no leader is elected and no topic can be changed.</source>
     <translation>失去仲裁后，无法选举 Leader，也无法更改任何主题。</translation></message>
   <message><source>Writes with acks=all need every replica, so one stopped broker blocks them.</source>
@@ -17353,6 +17387,8 @@
     <translation>该值来自最新消息的样本</translation></message>
   <message><source>it is estimated from the messages' timestamps until Samsa has measured this disk for three days</source>
     <translation>在 Samsa 测量此磁盘满三天之前，该值根据消息的时间戳估算</translation></message>
+  <message><source>it is written with old timestamps</source>
+    <translation>写入它的消息带有旧时间戳</translation></message>
   <message><source>less than a day</source>
     <translation>不到一天</translation></message>
   <message><source>name one of these findings: %1</source>
@@ -17453,6 +17489,8 @@
     <translation>此登录身份无权读取 %1</translation></message>
   <message><source>this was not checked, because %1</source>
     <translation>此项未检查（原因：%1）</translation></message>
+  <message><source>throttles that no move needs</source>
+    <translation>没有迁移需要的限流</translation></message>
   <message><source>topics that are neither written nor read</source>
     <translation>既无写入也无读取的主题</translation></message>
   <message><source>topics that are never compacted</source>
@@ -30648,6 +30686,8 @@
 </context>
 <context>
   <name>ui::overview::HappenedCard</name>
+  <message><source>Before that, the group had another problem from %1 on.</source>
+    <translation>在此之前，该组自 %1 起存在另一个问题。</translation></message>
   <message><source>No earlier problems.</source>
     <translation>此前没有问题。</translation></message>
   <message><source>Show %1 more</source>
