@@ -84,11 +84,15 @@ QList<Bucket> columnsIn(const LineSource& source, qint64 fromMs, qint64 toMs) {
     return columns;
 }
 
-/// Joins the first and the last column of each unbroken run with its neighbour, if it has less than `leastMs`.
+/// Whether a column has too little time to tell a rate. A few polls are enough to tell a far higher or lower one.
+bool isTooShort(const Measured& column, const Measured& neighbour, qint64 leastMs) {
+    constexpr qint64 kFewPollsMs = 10'000;
+    const bool differsWidely = column.rate() > 2 * neighbour.rate() || neighbour.rate() > 2 * column.rate();
+    return column.ms > 0 && neighbour.ms > 0 && column.ms < (differsWidely ? std::min(leastMs, kFewPollsMs) : leastMs);
+}
+
+/// Joins the first and the last column of each unbroken run with its neighbour, if it is too short.
 QList<Bucket> withoutShortEnds(const QList<Bucket>& columns, const Pieces& pieces, qint64 leastMs) {
-    const auto measuredMs = [&pieces](const Bucket& column) {
-        return measuredIn(pieces, column.startMs, column.endMs).ms;
-    };
     const auto isOutside = [&columns](qsizetype i) { return columns.value(i).isGap(); };
     QList<Bucket> joined;
     for (qsizetype i = 0; i < columns.size(); ++i) {
@@ -96,8 +100,9 @@ QList<Bucket> withoutShortEnds(const QList<Bucket>& columns, const Pieces& piece
         const bool followsFirst = isOutside(i - 2), isLast = isOutside(i + 1);
         if ((followsFirst || isLast) && !isOutside(i - 1) && !isOutside(i)) {
             Bucket& before = joined.last();
-            const qint64 beforeMs = measuredMs(before), ownMs = measuredMs(column);
-            if (beforeMs > 0 && ownMs > 0 && ((followsFirst && beforeMs < leastMs) || (isLast && ownMs < leastMs))) {
+            const Measured earlier = measuredIn(pieces, before.startMs, before.endMs);
+            const Measured own = measuredIn(pieces, column.startMs, column.endMs);
+            if ((followsFirst && isTooShort(earlier, own, leastMs)) || (isLast && isTooShort(own, earlier, leastMs))) {
                 before.endMs = column.endMs;
                 before.mean = measuredIn(pieces, before.startMs, before.endMs).rate();
                 continue;

@@ -52,7 +52,8 @@ private:
         for (; m_nowMs < untilMs; m_nowMs += kPollMs) {
             m_script->run(m_nowMs, m_nowMs + kPollMs, commits);
             m_committed = commits ? m_script->log().timestamps.size() : m_committed;
-            m_script->offsets->nowMs = m_nowMs + kPollMs + 100 + m_nowMs / kPollMs % 3 * 300; // Polls are uneven.
+            const qint64 lateMs = 100 + (m_nowMs - m_startMs) / kPollMs % 3 * 300; // Polls are uneven.
+            m_script->offsets->nowMs = m_nowMs + kPollMs + lateMs;
             poll(m_script->offsets->nowMs);
         }
     }
@@ -103,13 +104,13 @@ private slots:
         QVERIFY(std::ranges::none_of(view.cut(group.readKey(), group.at(1), group.at(11), 20), &series::Bucket::isGap));
     }
 
-    void theWatchedLineHasNoReadingBeforeAStallEnds() {
+    void aWatchedCatchUpIsOnePieceAtTheEndOfItsStall() {
         WatchedGroup group(false);
         const series::Pieces read = group.store().series(group.readKey())->pieces();
-        QCOMPARE(series::totalOf(read, group.at(5), group.at(8)).amount, 0.0);
         const auto first = std::ranges::find_if(series::overlapping(read, group.at(5), group.at(9)),
                                                 [](const series::Piece& piece) { return piece.amount > 0; });
         QCOMPARE(qRound(first->amount), 245);
+        QCOMPARE_GE(first->startMs, group.at(8) - 1000); // The polls are up to that late.
     }
 };
 

@@ -87,6 +87,13 @@ private slots:
         QCOMPARE(reading.valueAt(at(9) + 1000), u"30/s"_s);
     }
 
+    void aCatchUpDoesNotLastUntilThePresent() {
+        Reading reading({{at(0), at(8) + 8000, 0},
+                         {at(8) + 8000, at(8) + 10'000, 420},
+                         Piece::ofLevel(at(8) + 10'000, at(8) + 52'000, 3)});
+        QCOMPARE(reading.valueAt(at(8) + 52'000), u"3.0/s"_s);
+    }
+
     void eachDoubtIsOneMark() {
         const Hour hour;
         const auto explain = [](const Stretch& time) { return UnknownStretch{time, u"Not watched"_s}; };
