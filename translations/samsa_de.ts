@@ -13666,12 +13666,12 @@
     <translation>%1 ausgefallen</translation></message>
   <message><source>%1 failed</source>
     <translation>%1 fehlerhaft</translation></message>
-  <message><source>%1 groups are falling behind, and %2 is furthest behind.</source>
-    <translation>%1 Gruppen fallen zurück, und %2 ist am weitesten im Rückstand.</translation></message>
-  <message><source>%1 groups are stalled, and %2 is furthest behind.</source>
-    <translation>%1 Gruppen stocken, und %2 ist am weitesten im Rückstand.</translation></message>
-  <message><source>%1 groups have stopped reading, and %2 is furthest behind.</source>
-    <translation>%1 Gruppen lesen nicht mehr, und %2 ist am weitesten im Rückstand.</translation></message>
+  <message><source>%1 groups are falling behind, and %2 has the largest lag.</source>
+    <translation>%1 Gruppen fallen zurück, und %2 hat den größten Lag.</translation></message>
+  <message><source>%1 groups are stalled, and %2 has the largest lag.</source>
+    <translation>%1 Gruppen stocken, und %2 hat den größten Lag.</translation></message>
+  <message><source>%1 groups have stopped reading, and %2 has the largest lag.</source>
+    <translation>%1 Gruppen lesen nicht mehr, und %2 hat den größten Lag.</translation></message>
   <message><source>%1 groups keep rebalancing, and %2 does so most often.</source>
     <translation>%1 Gruppen sind immer wieder im Rebalancing, am häufigsten %2.</translation></message>
   <message numerus="yes"><source>%1 holds %2 dead letter(s) that are still to be sent again.</source>
@@ -13914,8 +13914,8 @@
     <translation>Die Controller hatten kein Quorum.</translation></message>
   <message><source>The controllers have no quorum.</source>
     <translation>Die Controller haben kein Quorum.</translation></message>
-  <message><source>The lag of %1 groups is over its limit, and %2 is furthest behind.</source>
-    <translation>Der Lag von %1 Gruppen liegt über dem Grenzwert, und %2 ist am weitesten im Rückstand.</translation></message>
+  <message><source>The lag of %1 groups is over its limit, and %2 has the most.</source>
+    <translation>Der Lag von %1 Gruppen liegt über dem Grenzwert, und %2 hat den größten.</translation></message>
   <message><source>The lag of group %1 is over its limit.</source>
     <translation>Der Lag der Gruppe %1 liegt über dem Grenzwert.</translation></message>
   <message><source>The lag of group %1 was over its limit.</source>
@@ -21468,8 +21468,8 @@
     <translation>%1 kann mit %2 nicht Schritt halten.</translation></message>
   <message><source>%1 cannot keep up with a surge in %2.</source>
     <translation>%1 kann mit einem Anstieg in %2 nicht Schritt halten.</translation></message>
-  <message><source>%1 groups are stalled or commit only rarely, and %2 is furthest behind.</source>
-    <translation>%1 Gruppen stocken oder committen nur selten, und %2 liegt am weitesten zurück.</translation></message>
+  <message><source>%1 groups are stalled or commit only rarely, and %2 has the largest lag.</source>
+    <translation>%1 Gruppen stocken oder committen nur selten, und %2 hat den größten Lag.</translation></message>
   <message><source>%1 has no consumer that reads %2.</source>
     <translation>%1 hat keinen Consumer, der %2 liest.</translation></message>
   <message><source>%1 is blocked by an open transaction in %2.</source>

@@ -29,6 +29,14 @@ Trail longEndsOf(const Log& log) {
     return joined;
 }
 
+/// When a trail that has grown got its first message. Thinning spreads the first messages over the idle time before
+/// them, which would look like a lower rate, so the end of such a step is taken.
+qint64 firstWriteMsOf(const Trail& trail, const Trail& watched) {
+    const qint64 offset = trail.points.first().offset + 1;
+    const qint64 reachedMs = std::ranges::lower_bound(trail.points, offset, {}, &Trail::Point::offset)->timeMs;
+    return reachedMs > watched.firstMs() && reachedMs <= watched.observedFromMs ? reachedMs : trail.timeOf(offset);
+}
+
 } // namespace
 
 std::optional<Surge> findSurge(const Partitions& partitions, qint64 nowMs) {
@@ -38,7 +46,7 @@ std::optional<Surge> findSurge(const Partitions& partitions, qint64 nowMs) {
         if (const Trail trail = longEndsOf(each->log); !trail.isEmpty() && trail.points.first().offset < trail.last()) {
             trails.append(trail);
             firstMs = std::max(firstMs, trail.firstMs());
-            firstWriteMs = std::min(firstWriteMs, trail.timeOf(trail.points.first().offset + 1));
+            firstWriteMs = std::min(firstWriteMs, firstWriteMsOf(trail, each->log.ends));
         }
     firstMs = std::max(firstMs, firstWriteMs);
     const auto rate = [&trails](qint64 fromMs, qint64 toMs) {

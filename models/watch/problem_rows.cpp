@@ -146,7 +146,7 @@ ProblemRow rowOfSeveral(const QList<Problem>& problems) {
         return std::pair(each.recoveringSinceMs == 0 || each.kind == Problem::Kind::Expired, each.amount);
     });
     const QString sentence = std::ranges::any_of(problems, isInDoubt)
-                                 ? Text::tr("%1 groups are stalled or commit only rarely, and %2 is furthest behind.")
+                                 ? Text::tr("%1 groups are stalled or commit only rarely, and %2 has the largest lag.")
                                  : problems::specOf(worst.kind).several.text();
     ProblemRow row{.kind = worst.kind,
                    .label = labelOf(worst),

@@ -271,6 +271,18 @@ private slots:
         QVERIFY(std::abs(found.sinceMs - beganMs) < 2000);
     }
 
+    void aProducerThatStartsIsNoSurge() {
+        for (int idleSeconds = 3; idleSeconds < 40; idleSeconds += 3) {
+            Scene scene;
+            scene.addPartitions({0});
+            scene.addMembers({1});
+            scene.watch(idleSeconds);
+            scene.setRates(4);
+            // By then, the trail has been thinned around the first write.
+            QCOMPARE(scene.watch(300).cause(), Cause::TooSlow);
+        }
+    }
+
     void onlyAGroupThatIsBehindCostsQuestions() {
         Scene scene;
         scene.addPartitions({10});
