@@ -13660,18 +13660,18 @@
     <translation>%1 Zertifikate laufen bald ab, darunter %2.</translation></message>
   <message><source>%1 connectors have failed or have failed tasks, among them %2.</source>
     <translation>%1 Connectors sind fehlgeschlagen oder haben fehlgeschlagene Tasks, darunter %2.</translation></message>
-  <message><source>%1 dead-letter topics hold messages, and %2 has the most.</source>
+  <message><source>%1 dead-letter topics hold messages, and %2 has had the most.</source>
     <translation>%1 Dead-Letter-Topics enthalten Nachrichten, und %2 hat die meisten.</translation></message>
   <message><source>%1 down</source>
     <translation>%1 ausgefallen</translation></message>
   <message><source>%1 failed</source>
     <translation>%1 fehlerhaft</translation></message>
-  <message><source>%1 groups are falling behind, and %2 has the largest lag.</source>
-    <translation>%1 Gruppen fallen zurück, und %2 hat den größten Lag.</translation></message>
-  <message><source>%1 groups are stalled, and %2 has the largest lag.</source>
-    <translation>%1 Gruppen stocken, und %2 hat den größten Lag.</translation></message>
-  <message><source>%1 groups have stopped reading, and %2 has the largest lag.</source>
-    <translation>%1 Gruppen lesen nicht mehr, und %2 hat den größten Lag.</translation></message>
+  <message><source>%1 groups are falling behind, and %2 has had the largest lag.</source>
+    <translation>%1 Gruppen fallen zurück, und %2 hatte den größten Lag.</translation></message>
+  <message><source>%1 groups are stalled, and %2 has had the largest lag.</source>
+    <translation>%1 Gruppen stocken, und %2 hatte den größten Lag.</translation></message>
+  <message><source>%1 groups have stopped reading, and %2 has had the largest lag.</source>
+    <translation>%1 Gruppen lesen nicht mehr, und %2 hatte den größten Lag.</translation></message>
   <message><source>%1 groups keep rebalancing, and %2 does so most often.</source>
     <translation>%1 Gruppen sind immer wieder im Rebalancing, am häufigsten %2.</translation></message>
   <message numerus="yes"><source>%1 holds %2 dead letter(s) that are still to be sent again.</source>
@@ -13914,8 +13914,8 @@
     <translation>Die Controller hatten kein Quorum.</translation></message>
   <message><source>The controllers have no quorum.</source>
     <translation>Die Controller haben kein Quorum.</translation></message>
-  <message><source>The lag of %1 groups is over its limit, and %2 has the most.</source>
-    <translation>Der Lag von %1 Gruppen liegt über dem Grenzwert, und %2 hat den größten.</translation></message>
+  <message><source>The lag of %1 groups is over its limit, and %2 has had the most.</source>
+    <translation>Der Lag von %1 Gruppen liegt über dem Grenzwert, und %2 hatte den größten.</translation></message>
   <message><source>The lag of group %1 is over its limit.</source>
     <translation>Der Lag der Gruppe %1 liegt über dem Grenzwert.</translation></message>
   <message><source>The lag of group %1 was over its limit.</source>
@@ -21468,8 +21468,8 @@
     <translation>%1 kann mit %2 nicht Schritt halten.</translation></message>
   <message><source>%1 cannot keep up with a surge in %2.</source>
     <translation>%1 kann mit einem Anstieg in %2 nicht Schritt halten.</translation></message>
-  <message><source>%1 groups are stalled or commit only rarely, and %2 has the largest lag.</source>
-    <translation>%1 Gruppen stocken oder committen nur selten, und %2 hat den größten Lag.</translation></message>
+  <message><source>%1 groups are stalled or commit only rarely, and %2 has had the largest lag.</source>
+    <translation>%1 Gruppen stocken oder committen nur selten, und %2 hatte den größten Lag.</translation></message>
   <message><source>%1 has no consumer that reads %2.</source>
     <translation>%1 hat keinen Consumer, der %2 liest.</translation></message>
   <message><source>%1 is blocked by an open transaction in %2.</source>

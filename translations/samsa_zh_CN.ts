@@ -13660,18 +13660,18 @@
     <translation>%1 个证书即将过期，其中包括 %2。</translation></message>
   <message><source>%1 connectors have failed or have failed tasks, among them %2.</source>
     <translation>%1 个连接器已失败或有失败的任务，其中包括 %2。</translation></message>
-  <message><source>%1 dead-letter topics hold messages, and %2 has the most.</source>
+  <message><source>%1 dead-letter topics hold messages, and %2 has had the most.</source>
     <translation>%1 个死信主题中有消息，其中 %2 最多。</translation></message>
   <message><source>%1 down</source>
     <translation>%1 个宕机</translation></message>
   <message><source>%1 failed</source>
     <translation>%1 个失败</translation></message>
-  <message><source>%1 groups are falling behind, and %2 has the largest lag.</source>
-    <translation>%1 个组越落越远，其中 %2 的积压最多。</translation></message>
-  <message><source>%1 groups are stalled, and %2 has the largest lag.</source>
-    <translation>%1 个组已停滞，其中 %2 的积压最多。</translation></message>
-  <message><source>%1 groups have stopped reading, and %2 has the largest lag.</source>
-    <translation>%1 个组已停止读取，其中 %2 的积压最多。</translation></message>
+  <message><source>%1 groups are falling behind, and %2 has had the largest lag.</source>
+    <translation>%1 个组越落越远，其中 %2 的积压峰值最高。</translation></message>
+  <message><source>%1 groups are stalled, and %2 has had the largest lag.</source>
+    <translation>%1 个组已停滞，其中 %2 的积压峰值最高。</translation></message>
+  <message><source>%1 groups have stopped reading, and %2 has had the largest lag.</source>
+    <translation>%1 个组已停止读取，其中 %2 的积压峰值最高。</translation></message>
   <message><source>%1 groups keep rebalancing, and %2 does so most often.</source>
     <translation>%1 个组在反复再均衡，其中 %2 最频繁。</translation></message>
   <message numerus="yes"><source>%1 holds %2 dead letter(s) that are still to be sent again.</source>
@@ -13914,8 +13914,8 @@
     <translation>控制器曾无法形成仲裁。</translation></message>
   <message><source>The controllers have no quorum.</source>
     <translation>控制器无法形成仲裁。</translation></message>
-  <message><source>The lag of %1 groups is over its limit, and %2 has the most.</source>
-    <translation>%1 个组的积压超出阈值，其中 %2 的积压最多。</translation></message>
+  <message><source>The lag of %1 groups is over its limit, and %2 has had the most.</source>
+    <translation>%1 个组的积压超出阈值，其中 %2 的积压峰值最高。</translation></message>
   <message><source>The lag of group %1 is over its limit.</source>
     <translation>组 %1 的积压超出阈值。</translation></message>
   <message><source>The lag of group %1 was over its limit.</source>
@@ -21468,8 +21468,8 @@
     <translation>%1 跟不上 %2。</translation></message>
   <message><source>%1 cannot keep up with a surge in %2.</source>
     <translation>%1 跟不上 %2 的流量激增。</translation></message>
-  <message><source>%1 groups are stalled or commit only rarely, and %2 has the largest lag.</source>
-    <translation>%1 个组已停滞或很少提交，其中 %2 的积压最多。</translation></message>
+  <message><source>%1 groups are stalled or commit only rarely, and %2 has had the largest lag.</source>
+    <translation>%1 个组已停滞或很少提交，其中 %2 的积压峰值最高。</translation></message>
   <message><source>%1 has no consumer that reads %2.</source>
     <translation>%1 没有读取 %2 的消费者。</translation></message>
   <message><source>%1 is blocked by an open transaction in %2.</source>

@@ -75,7 +75,10 @@ bool wasNearLogStart(const past::TopicLog& log, int partition, const QList<past:
     constexpr qint64 kLateMinMs = 60'000;
     const qint64 begin = log.facts.partitions.value(partition).begin;
     const qint64 firstMs = log.partitions.value(partition).firstMessageMs;
-    const qint64 lateMs = firstMs + std::max(kLateMinMs, (log.facts.readMs - firstMs) / 2);
+    const qint64 halfOfLogMs = std::max(kLateMinMs, (log.facts.readMs - firstMs) / 2);
+    // Between two checks of a short retention, the log holds several times as much.
+    const qint64 retentionMs = log.facts.retentionMs;
+    const qint64 lateMs = firstMs + (retentionMs > 0 ? std::min(halfOfLogMs, retentionMs / 2) : halfOfLogMs);
     for (qsizetype i = commits.size() - 1; firstMs >= 0 && i > 0 && commits[i].timeMs >= lateMs; --i)
         if (commits[i - 1].offset < begin && stepOf(commits, i) > 0)
             return true;

@@ -46,6 +46,15 @@ void addRecordedProgress(Diagnosis& diagnosis, const Problem& problem) {
         .partitions = undecided};
 }
 
+/// The lag of a slow group falls whenever it loses messages, so a short look may take that for its start.
+void addRecordedStart(Diagnosis& diagnosis, const Problem& problem) {
+    Finding& finding = diagnosis.findings[diagnosis.cause() == Cause::Expired ? 1 : 0];
+    const bool isSlow = finding.cause >= Cause::SlowMember && finding.cause <= Cause::TooSlow;
+    if (isSlow && problem.kind == Problem::Kind::Behind && problem.recoveringSinceMs == 0 &&
+        problem.kindSinceMs() < finding.sinceMs)
+        finding.sinceMs = problem.kindBeganEarlier() ? 0 : problem.kindSinceMs();
+}
+
 } // namespace
 
 QList<Problem> watchedProblems(const operations::Context& context, const QString& clusterId, qint64 nowMs) {
@@ -58,10 +67,12 @@ void addWatchedProblems(Diagnosis& diagnosis, const QList<Problem>& watched) {
     for (const Problem& problem : watched) {
         if (problem.subject != diagnosis.group)
             continue;
-        if (problem.isOfProgress())
+        if (problem.isOfProgress()) {
             addRecordedProgress(diagnosis, problem);
-        else if (problem.kind == Problem::Kind::Expired)
+            addRecordedStart(diagnosis, problem);
+        } else if (problem.kind == Problem::Kind::Expired) {
             addRecordedLoss(diagnosis, problem);
+        }
     }
 }
 

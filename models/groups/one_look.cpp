@@ -60,6 +60,8 @@ Cause causeAtOneLook(const session::Group& group, qint64 nowMs) {
 diagnosis::GroupStatus statusAtOneLook(const session::Group& group, const QList<Problem>& watched, qint64 nowMs) {
     const diagnosis::Diagnosis look{.findings = {{causeAtOneLook(group, nowMs)}}, .takenMs = nowMs};
     auto problem = recordOf(group.id, watched);
+    if (problem && problem->kind == Problem::Kind::Behind && look.cause() == Cause::NoMembers)
+        problem.reset(); // The group has stopped since its record was saved.
     if (problem && problem->isOfProgress() && !group.error && !isAlarming(look.cause()) &&
         looksFine(group, *problem, nowMs))
         problem->recoveringSinceMs = nowMs;

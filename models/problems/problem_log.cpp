@@ -35,7 +35,7 @@ ProblemKey problemKeyOf(const Problem& problem) {
 
 struct OpenProblem {
     Problem problem = {};
-    int returns = 0;      ///< How often it has come back.
+    int returns = 0; ///< How often it has come back.
     bool isSaved = false;
 
     /// A problem that has lasted, or has come back, must prove its recovery for longer.
@@ -120,6 +120,12 @@ bool backdate(Problem& record, const Problem& past) {
         record.kindChangedEarlier = record.hasChangedKind() && dating.kindBeganEarlier();
     }
     return record != before;
+}
+
+/// A group that was losing messages may have lost more while nobody watched.
+void noteBreak(Problem& problem) {
+    if (problem.kind == Problem::Kind::Expired)
+        problem.details.insert(QStringLiteral("spansBreak"), {});
 }
 
 } // namespace
@@ -311,6 +317,7 @@ struct ProblemLog::Private {
             const auto [place, isOnlySaved] = open.try_emplace(problemKeyOf(old), OpenProblem{.problem = old});
             place->second.isSaved = isOnlySaved;
             Problem& problem = place->second.problem;
+            noteBreak(problem);
             if (problem.kind != old.kind) {
                 dateChangeOfKind(problem, old, problem);
             } else {
@@ -409,6 +416,8 @@ void ProblemLog::reportFine(Problem::Kind kind, const QString& subject, qint64 n
     if (known == m_private->open.end())
         return;
     OpenProblem& entry = known->second;
+    if (nowMs - std::max(entry.problem.seenMs, entry.problem.fineAtMs) > kReportGapMs)
+        noteBreak(entry.problem);
     const qint64 stepMs = nowMs - std::exchange(entry.problem.fineAtMs, nowMs);
     if (entry.problem.recoveringSinceMs == 0) {
         entry.problem.recoveringSinceMs = nowMs;

@@ -298,9 +298,12 @@ LineSource PastView::lineSource(const SeriesKey& key, qint64 fromMs, qint64 toMs
     const bool hasTrace = m_outsideKeys.contains(key);
     const qint64 stepMs = columnStepMs(toMs - fromMs, columns);
     Pieces pieces = piecesOf(key, roundedDown(fromMs, stepMs), roundedUp(toMs, stepMs), stepMs);
-    if (const Pieces past = m_store->reconstruction(key).pieces; !past.isEmpty())
+    if (Pieces past = m_store->reconstruction(key).pieces; !past.isEmpty()) {
+        if (!isLevel(key.quantity))
+            past = lessWhatWasWatched(past, pieces);
         pieces = watchedOrReconstructed(
             pieces, hasTrace ? partsOutside(past, timesOfTrace(traces, key.entity, outsideUntilMs())) : past);
+    }
     if (key.quantity == Quantity::ReadPerSecond)
         pieces = withoutColumnsOfShortHoles(pieces, doubts(key, roundedDown(fromMs, stepMs), roundedUp(toMs, stepMs)),
                                             stepMs);

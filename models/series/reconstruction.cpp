@@ -96,6 +96,16 @@ Pieces watchedOrReconstructed(const Pieces& own, const Pieces& reconstructed) {
     return all;
 }
 
+Pieces lessWhatWasWatched(Pieces reconstructed, const Pieces& own) {
+    const Pieces watched = watchedOrReconstructed(own, {});
+    for (Piece& piece : reconstructed) {
+        // The two sources may disagree by a few messages, which says nothing about a rest of a few seconds.
+        if (const Pieces rest = restOf(piece, watched); secondsOf(rest) >= 60)
+            piece.amount = std::min(piece.amount, rest.first().value() * piece.seconds());
+    }
+    return reconstructed;
+}
+
 Total totalWith(const Pieces& own, const Pieces& reconstructed, qint64 fromMs, qint64 toMs) {
     if (reconstructed.isEmpty())
         return totalOf(own, fromMs, toMs);

@@ -14,6 +14,9 @@ Reconstruction replaced(const Reconstruction& older, qint64 fromMs, qint64 toMs,
 
 /// The watched pieces of `own`, and the reconstructed ones between them.
 Pieces watchedOrReconstructed(const Pieces& own, const Pieces& reconstructed);
+/// The reconstructed pieces of a counter. One that was partly watched is lowered to what that part leaves of its
+/// amount.
+Pieces lessWhatWasWatched(Pieces reconstructed, const Pieces& own);
 /// Like totalOf(), with reconstructed pieces where `own` cannot tell the amount. An Unwatched piece that lies wholly in
 /// the period can, because offsets have given it.
 Total totalWith(const Pieces& own, const Pieces& reconstructed, qint64 fromMs, qint64 toMs);

@@ -38,17 +38,25 @@ QStringList boldNamesOf(const Problem& problem) {
     return names;
 }
 
+/// Lost messages stay lost, and a problem that looks fine has just been checked.
+bool isOutdated(const Problem& problem, const RowSource& source) {
+    // Some judges go on without Kafka, and have just seen their problems.
+    constexpr qint64 kSeenRecentlyMs = 5 * 60'000LL, kJustSeenMs = 5000;
+    return problem.kind != Problem::Kind::Expired && !problem.isRecovering() &&
+           source.nowMs - problem.seenMs > (source.isUnreachable ? kJustSeenMs : kSeenRecentlyMs);
+}
+
+QString withLastSight(const QString& sentence, const Problem& problem, const RowSource& source) {
+    return Text::tr("%1 Samsa last saw this at %2.").arg(sentence, minuteText(problem.seenMs, source.nowMs));
+}
+
 QString sentenceOfRecord(const Problem& problem, const RowSource& source) {
-    constexpr qint64 kSeenRecentlyMs = 5 * 60'000LL;
     if (problem.kind == Problem::Kind::Expired) // The messages stay lost, whatever the group does now.
         return sentenceOf(problem);
     if (problem.isRecovering())
         return Text::tr("%1 It looks fine now, and Samsa is checking that it stays that way.").arg(sentenceOf(problem));
-    // Some judges go on without Kafka, and have just seen their problems.
-    constexpr qint64 kJustSeenMs = 5000;
-    if (source.nowMs - problem.seenMs > (source.isUnreachable ? kJustSeenMs : kSeenRecentlyMs))
-        return Text::tr("%1 Samsa last saw this at %2.")
-            .arg(sentenceOf(problem), minuteText(problem.seenMs, source.nowMs));
+    if (isOutdated(problem, source))
+        return withLastSight(sentenceOf(problem), problem, source);
     if (problem.kind == Problem::Kind::Silent && problem.amount > 0)
         return Text::tr("%1 It usually gets about %2.")
             .arg(sentenceOf(problem), format::rate(toTwoDigits(problem.amount)));
@@ -145,9 +153,10 @@ ProblemRow rowOfSeveral(const QList<Problem>& problems) {
     const Problem& worst = *std::ranges::max_element(problems, {}, [](const Problem& each) {
         return std::pair(each.recoveringSinceMs == 0 || each.kind == Problem::Kind::Expired, each.amount);
     });
-    const QString sentence = std::ranges::any_of(problems, isInDoubt)
-                                 ? Text::tr("%1 groups are stalled or commit only rarely, and %2 has the largest lag.")
-                                 : problems::specOf(worst.kind).several.text();
+    const QString sentence =
+        std::ranges::any_of(problems, isInDoubt)
+            ? Text::tr("%1 groups are stalled or commit only rarely, and %2 has had the largest lag.")
+            : problems::specOf(worst.kind).several.text();
     ProblemRow row{.kind = worst.kind,
                    .label = labelOf(worst),
                    .sentence = sentence.arg(format::count(problems.size()), worst.subject),
@@ -176,6 +185,9 @@ QList<ProblemRow> rowsOfKind(const KindSpec& spec, const QList<Problem>& problem
     const bool hasOwnPlaces = spec.subject == problems::Subject::Topic;
     if (problems.size() > kUnfoldedMax) {
         ProblemRow row = rowOfSeveral(problems);
+        if (const Problem& newest = *std::ranges::max_element(problems, {}, &Problem::seenMs);
+            isOutdated(newest, source))
+            row.sentence = withLastSight(row.sentence, newest, source);
         row.badge = badgeOf(spec, problems);
         return {row};
     }

@@ -156,6 +156,21 @@ private slots:
         QVERIFY(total.amount <= m_model->groups[past.group].read.between(fromMs, m_model->nowMs));
     }
 
+    void lossesAreFoundAlthoughRetentionIsShorterThanItsChecksAreApart() {
+        m_model->topics[u"clicks"_s].retentionMs = kMinuteMs;
+        Group& group = m_model->groups[u"analytics"_s];
+        pass(10 * kMinuteMs);
+        group.speed = 4;
+        pass(19 * kMinuteMs);
+        const GroupPast past = pastOf(u"analytics"_s, kHourMs);
+        double found = 0;
+        for (const timeline::Jump& jump : past.record.jumps)
+            found += jump.kind == timeline::Jump::Kind::Expired ? static_cast<double>(jump.to - jump.from) : 0;
+        const double lost = std::accumulate(group.losses.cbegin(), group.losses.cend(), 0.0);
+        QVERIFY(lost > 0);
+        QVERIFY2(std::abs(found - lost) < lost / 20, qPrintable(u"%1 of %2"_s.arg(found).arg(lost)));
+    }
+
     void onlyTheGapsInWhatWasWatchedAreRead() {
         const auto at = [](int hours) { return kStartMs + hours * kHourMs; };
         const series::Pieces watched{

@@ -109,6 +109,13 @@ private slots:
         QCOMPARE(labelWith({stall, loss}), u"stalled");
         partition.unreadSinceMs = kNowMs - 2000;
         QCOMPARE(labelWith({stall}), u"recovering");
+        m_group.unreadSinceMs = partition.unreadSinceMs = kNowMs - 600'000;
+        partition.memberId.clear();
+        m_group.members.clear();
+        m_group.state = u"Empty"_s;
+        m_group.hasProtocol = true;
+        const Problem slow{.kind = Problem::Kind::Behind, .subject = m_group.id, .partitions = {partition.partition}};
+        QCOMPARE(labelWith({slow}), u"not being read");
     }
 
     void thePastTellsRareCommitsFromAStall() {
@@ -144,6 +151,15 @@ private slots:
             QCOMPARE(diagnosis.cause(), Cause::Expired);
             QCOMPARE(diagnosis.progress().cause, seen == Cause::Unknown ? Cause::Surge : seen);
             QCOMPARE(diagnosis.partitions.first().cause, diagnosis.progress().cause);
+        }
+    }
+
+    void aWatcherKnowsThatASlowGroupFellBehindEarlier() {
+        const Problem slow{.kind = Problem::Kind::Behind, .subject = u"a"_s, .cause = u"too-slow"_s, .startMs = 1000};
+        for (const Cause seen : {Cause::TooSlow, Cause::Stuck}) {
+            models::diagnosis::Diagnosis diagnosis{.group = u"a"_s, .findings = {{.cause = seen, .sinceMs = 9000}}};
+            models::diagnosis::addWatchedProblems(diagnosis, {slow});
+            QCOMPARE(diagnosis.progress().sinceMs, seen == Cause::TooSlow ? 1000 : 9000);
         }
     }
 

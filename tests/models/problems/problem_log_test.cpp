@@ -254,6 +254,32 @@ private slots:
         QCOMPARE(log.findEnded(m_stalled.kind, m_stalled.subject)->endMs, recoveredMs);
     }
 
+    void aLossMayBeLargerAfterABreak() {
+        const QTemporaryDir folder;
+        const auto history = models::series::History::open(folder.filePath(u"history.db"_s)).value();
+        const Problem loss{.kind = Problem::Kind::Expired, .subject = u"billing"_s, .amount = 520};
+        const auto mayBeLarger = [](const ProblemLog& log) {
+            return sentenceOf(log.open().first()).contains(u"perhaps more");
+        };
+        {
+            ProblemLog log;
+            log.attach(history, u"dev"_s);
+            QTRY_VERIFY(!log.isReading());
+            log.report(loss, m_nowMs);
+            QCOMPARE(recover(log, loss, 200), -1);
+            QVERIFY(!mayBeLarger(log));
+        }
+        ProblemLog restarted;
+        restarted.attach(history, u"dev"_s);
+        QTRY_VERIFY(!restarted.isReading());
+        QVERIFY(mayBeLarger(restarted));
+
+        ProblemLog woken;
+        woken.report(loss, m_nowMs);
+        woken.reportFine(loss.kind, loss.subject, m_nowMs += 600'000);
+        QVERIFY(mayBeLarger(woken));
+    }
+
     void savedProblemsMergeWithThoseThatWereReportedFirst() {
         const QTemporaryDir folder;
         const auto history = models::series::History::open(folder.filePath(u"history.db"_s)).value();

@@ -35,6 +35,15 @@ class ReconstructionTest : public QObject {
     };
 
 private slots:
+    void whatWasWatchedIsNotAlsoDrawnBeforeIt() {
+        MetricsStore store;
+        store.add({{m_key, {at(6), at(20), 14 * 600}}});
+        store.fill(m_key, at(0), at(10), {{{at(0), at(10), 4 * 600, Source::Reconstructed}}});
+        const auto columns = PastView(&store).cut(m_key, at(0), at(20), 20);
+        QCOMPARE(columns[3].mean, 0);
+        QCOMPARE(columns[8].mean, 10);
+    }
+
     void itIsUsedOnlyWhereNothingWasWatched() {
         MetricsStore store;
         PastView view(&store);

@@ -102,10 +102,12 @@ private slots:
         for (int i = 1; i < 999; ++i)
             record(cluster, Kind::Stalled, u"group-%1"_s.arg(i), i == 500 ? 9000 : 5);
         diagnosed = 0;
-        QCOMPARE(firstRow().sentence, u"999 groups are stalled, and group-500 has the largest lag."_s);
+        QCOMPARE(firstRow().sentence, u"999 groups are stalled, and group-500 has had the largest lag."_s);
         QCOMPARE(firstRow().button.place.view.value(u"only"_s), u"behind"_s);
         QCOMPARE(firstRow().badge, u"999 stalled"_s);
         QCOMPARE(diagnosed, 0);
+        cluster.nowMs += 600'000;
+        QVERIFY(firstRow().sentence.contains(u"Samsa last saw this at"));
     }
 
     void aProblemStaysUntilItsRecordEnds() {
@@ -135,7 +137,7 @@ private slots:
                 cluster.log().reportFine(Kind::Expired, u"slow"_s, cluster.nowMs += 60'000);
             return models::watch::attentionOf(cluster.log(), cluster.nowMs).problems;
         };
-        QCOMPARE(rowsAfter(0)[0].sentence, u"3 groups are stalled, and a has the largest lag."_s);
+        QCOMPARE(rowsAfter(0)[0].sentence, u"3 groups are stalled, and a has had the largest lag."_s);
         QVERIFY(rowsAfter(5)[1].kind == Kind::Expired); // The next deletion may still come.
         const auto rows = rowsAfter(2);
         QCOMPARE(rows.size(), 4);
