@@ -53,8 +53,9 @@ QStringList withHighestPeaks(const QStringList& ranked, const QHash<QString, dou
 
 QStringList troubledSubjects(QList<models::problems::Problem> open, qint64 nowMs,
                              const std::function<bool(const models::problems::Problem&)>& concerns) {
-    std::ranges::stable_sort(open, std::greater(),
-                             [](const auto& problem) { return std::pair(problem.isSevere, problem.startMs); });
+    std::ranges::stable_sort(open, std::greater(), [](const auto& problem) {
+        return std::tuple(!problem.isRecovering(), problem.isSevere, problem.startMs);
+    });
     QStringList subjects;
     for (const auto& problem : std::as_const(open))
         if (concerns(problem) && !problem.isMuted(nowMs))

@@ -36,7 +36,7 @@ QStringList chooseLines(const LineCandidates& candidates);
 QStringList withHighestPeaks(const QStringList& ranked, const QHash<QString, double>& peaks);
 
 /// The subjects of the open problems that `concerns` accepts and nobody has muted: the severe ones first, and then the
-/// newest.
+/// newest. Those that are recovering come last.
 QStringList troubledSubjects(QList<models::problems::Problem> open, qint64 nowMs,
                              const std::function<bool(const models::problems::Problem&)>& concerns);
 

@@ -112,9 +112,10 @@ private slots:
         const QList<Problem> open{{.subject = u"old"_s, .startMs = 1},
                                   {.subject = u"severe"_s, .isSevere = true, .startMs = 2},
                                   {.subject = u"new"_s, .startMs = 3},
+                                  {.subject = u"mended"_s, .isSevere = true, .startMs = 4, .recoveringSinceMs = 5},
                                   {.subject = u"muted"_s, .isSevere = true, .mutedUntilMs = kNow + 1},
                                   {.kind = Problem::Kind::Silent, .subject = u"topic"_s}};
-        QCOMPARE(troubledSubjects(open, kNow, &Problem::isOfGroup).join(u' '), u"severe new old"_s);
+        QCOMPARE(troubledSubjects(open, kNow, &Problem::isOfGroup).join(u' '), u"severe new old mended"_s);
     }
 
     void onlyMutedAndAbandonedGroupsAreLeftOut() {
