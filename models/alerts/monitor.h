@@ -96,8 +96,8 @@ private:
     Charge m_charge = Charge::Reading;
     qint64 m_firstRoundMs = 0; ///< A record that was last seen before this time may have ended long ago.
     qint64 m_lastRoundMs = 0;
-    qint64 m_resumedMs = 0;    ///< The first round after the last break.
-    qint64 m_heartbeatMs = 0;  ///< When the last one was sent.
+    qint64 m_resumedMs = 0;   ///< The first round after the last break.
+    qint64 m_heartbeatMs = 0; ///< When the last one was sent.
     bool m_isLoaded = false;
 };
 

@@ -40,7 +40,8 @@ QList<ConfigEntry> withUnlistedSettings(QList<ConfigEntry> entries, const client
                                       u"replica.alter.log.dirs.io.max.bytes.per.second"_s};
     for (const QString& name : unlisted)
         if (resource.kind == ResourceKind::Broker && entryNamed(entries, name) == nullptr)
-            entries.append({.name = name, .value = QString::number(std::numeric_limits<qint64>::max()), .synonyms = {}});
+            entries.append(
+                {.name = name, .value = QString::number(std::numeric_limits<qint64>::max()), .synonyms = {}});
     return entries;
 }
 

@@ -24,11 +24,11 @@ inline constexpr qsizetype kUnfoldedMax = 2;
 struct ProblemRow {
     problems::Problem::Kind kind = problems::Problem::Kind::Stalled;
     bool isSevere = false;
-    QString label = {};     ///< "Stalled"
-    QString sentence = {};  ///< "Group billing is stalled."
-    QStringList names = {}; ///< The words of the sentence that are shown in bold.
-    qint64 sinceMs = 0;     ///< The problem's start. It is 0 in a row for several problems, like the next.
-    qint64 kindSinceMs = 0; ///< Since when the label has been true.
+    QString label = {};        ///< "Stalled"
+    QString sentence = {};     ///< "Group billing is stalled."
+    QStringList names = {};    ///< The words of the sentence that are shown in bold.
+    qint64 sinceMs = 0;        ///< The problem's start. It is 0 in a row for several problems, like the next.
+    qint64 kindSinceMs = 0;    ///< Since when the label has been true.
     bool beganEarlier = false; ///< The label was true before that, when Samsa was not watching.
     problems::Button button = {};
     QString badge = {};         ///< The problems of this kind at the button's place, as a count: "2 stalled".

@@ -72,8 +72,8 @@ models::PlainCell verdictCell(const models::session::Group& group, const models:
         const QDateTime start = models::zone::at(beganEarlier ? latestMs : problem->kindSinceMs());
         const QString since =
             start.date() == models::zone::today() ? start.toString(u"HH:mm") : models::format::day(start.date());
-        text = (beganEarlier ? ReadersCard::tr("%1 since at least %2") : ReadersCard::tr("%1 since %2"))
-                   .arg(text, since);
+        text =
+            (beganEarlier ? ReadersCard::tr("%1 since at least %2") : ReadersCard::tr("%1 since %2")).arg(text, since);
     }
     return models::stateCell(text, status.state() == u"error" ? CellState::Error : CellState::Warning);
 }
