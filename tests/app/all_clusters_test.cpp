@@ -132,6 +132,18 @@ private slots:
         });
     }
 
+    void aGroupThatReadsAgainIsNotCountedAsStopped() {
+        Rig::attempt([](Rig& rig) {
+            rig.openWindow();
+            auto* shop = makeUp(rig, u"shop"_s);
+            for (const auto& group : {u"billing"_s, u"shipping"_s})
+                report(shop, Problem::Kind::Stopped, group, false);
+            shop->problems()->reportFine(Problem::Kind::Stopped, u"shipping"_s, QDateTime::currentMSecsSinceEpoch());
+            rig.trigger(u"go.place.clusters"_s);
+            UNTIL(says(rig, u"shop"_s, u"Problems: Stopped group, Recovering\\."_s));
+        });
+    }
+
     void theSwitcherSaysProductionOnce() {
         Rig::attempt([](Rig& rig) {
             rig.openWindow();

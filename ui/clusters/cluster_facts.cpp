@@ -90,8 +90,8 @@ QString labelsOf(const models::watch::Attention& attention) {
     QHash<QString, qsizetype> counts;
     for (const auto& row : attention.problems) {
         // Beside a cluster's name, "Stopped" would be said of the cluster.
-        const QString label =
-            row.kind == models::problems::Problem::Kind::Stopped ? FactsText::tr("Stopped group") : row.label;
+        const bool isStopped = row.kind == models::problems::Problem::Kind::Stopped && !row.isRecovering;
+        const QString label = isStopped ? FactsText::tr("Stopped group") : row.label;
         if (!labels.contains(label))
             labels.append(label);
         counts[label] += row.records.size();
