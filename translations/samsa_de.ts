@@ -767,8 +767,8 @@
     <translation>Etwa %1 Nachrichten in diesem Zeitraum.</translation></message>
   <message numerus="yes"><source>About %Ln message(s) expired unread</source>
     <translation><numerusform>Etwa %Ln Nachricht ungelesen verfallen</numerusform><numerusform>Etwa %Ln Nachrichten ungelesen verfallen</numerusform></translation></message>
-  <message numerus="yes"><source>About %Ln message(s) expired unread while Samsa watched</source>
-    <translation><numerusform>Etwa %Ln Nachricht ist ungelesen verfallen, während Samsa beobachtet hat</numerusform><numerusform>Etwa %Ln Nachrichten sind ungelesen verfallen, während Samsa beobachtet hat</numerusform></translation></message>
+  <message numerus="yes"><source>About %Ln message(s) expired unread, and perhaps more</source>
+    <translation><numerusform>Etwa %Ln Nachricht ist ungelesen verfallen, womöglich auch mehr</numerusform><numerusform>Etwa %Ln Nachrichten sind ungelesen verfallen, womöglich auch mehr</numerusform></translation></message>
   <message><source>About one message in this period.</source>
     <translation>Etwa eine Nachricht in diesem Zeitraum.</translation></message>
   <message><source>All %1 members were replaced</source>

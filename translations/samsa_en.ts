@@ -50,8 +50,8 @@
     <translation><numerusform>About %1 message</numerusform><numerusform>About %1 messages</numerusform></translation></message>
   <message numerus="yes"><source>About %Ln message(s) expired unread</source>
     <translation><numerusform>About %Ln message expired unread</numerusform><numerusform>About %Ln messages expired unread</numerusform></translation></message>
-  <message numerus="yes"><source>About %Ln message(s) expired unread while Samsa watched</source>
-    <translation><numerusform>About %Ln message expired unread while Samsa watched</numerusform><numerusform>About %Ln messages expired unread while Samsa watched</numerusform></translation></message>
+  <message numerus="yes"><source>About %Ln message(s) expired unread, and perhaps more</source>
+    <translation><numerusform>About %Ln message expired unread, and perhaps more</numerusform><numerusform>About %Ln messages expired unread, and perhaps more</numerusform></translation></message>
   <message numerus="yes"><source>At least %1 message(s)</source>
     <translation><numerusform>At least %1 message</numerusform><numerusform>At least %1 messages</numerusform></translation></message>
   <message numerus="yes"><source>At least %Ln member(s) joined and left again.</source>

@@ -767,8 +767,8 @@
     <translation>此时间段内约有 %1 条消息。</translation></message>
   <message numerus="yes"><source>About %Ln message(s) expired unread</source>
     <translation><numerusform>约 %Ln 条消息未读即过期</numerusform></translation></message>
-  <message numerus="yes"><source>About %Ln message(s) expired unread while Samsa watched</source>
-    <translation><numerusform>Samsa 观察期间约 %Ln 条消息未读即过期</numerusform></translation></message>
+  <message numerus="yes"><source>About %Ln message(s) expired unread, and perhaps more</source>
+    <translation><numerusform>约 %Ln 条消息未读即过期，可能还有更多</numerusform></translation></message>
   <message><source>About one message in this period.</source>
     <translation>此时间段内约有 1 条消息。</translation></message>
   <message><source>All %1 members were replaced</source>

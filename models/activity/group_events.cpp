@@ -117,7 +117,7 @@ GroupEvent eventOfProblem(const Problem& problem) {
         const qint64 lost = std::llround(problem.amount);
         event.label = Text::tr("%1 expired unread").arg(format::count(lost));
         event.title = problem.details.contains(QStringLiteral("spansBreak"))
-                          ? Text::tr("About %Ln message(s) expired unread while Samsa watched", nullptr, plural(lost))
+                          ? Text::tr("About %Ln message(s) expired unread, and perhaps more", nullptr, plural(lost))
                           : Text::tr("About %Ln message(s) expired unread", nullptr, plural(lost));
     } else if (problem.recoveringSinceMs > 0) {
         event.detail = Text::tr("It is recovering.");

@@ -180,8 +180,11 @@ public:
         for (const problems::Problem& problem : replayed.problems) {
             const qint64 notBeforeMs = m_past.problems.isEmpty() ? fromMs : m_past.problems.last().endMs;
             m_past.problems.append(problem);
-            if (problem.kind == problems::Problem::Kind::Behind && !problem.beganEarlier)
+            if (problem.kind != problems::Problem::Kind::Behind)
+                continue;
+            if (!problem.beganEarlier)
                 dateSlowness(m_past.problems.last(), partitions, notBeforeMs);
+            joinAcrossLosses(partitions);
         }
         m_past.record = replayed.record;
         for (const auto& [key, pieces] : replayed.read.asKeyValueRange())
@@ -242,6 +245,34 @@ private:
                 startMs = std::min(*ownMs, startMs.value_or(*ownMs));
         }
         problem.startMs = startMs.value_or(roughMs);
+        // The lag of an overtaken group only seems to begin with the oldest message that remains.
+        problem.beganEarlier = !startMs && firstLossMs(problem, partitions) > 0;
+    }
+
+    /// When the run of losses began that led up to the present start of the logs, or 0 without one.
+    static qint64 firstLossMs(const problems::Problem& problem, const QList<PartitionPast>& partitions) {
+        qint64 firstMs = 0;
+        for (const PartitionPast& partition : partitions)
+            if (const auto losses = partition.losses();
+                !losses.isEmpty() && problem.partitions.contains(partition.name()))
+                firstMs = std::min(losses.first().timeMs, firstMs > 0 ? firstMs : losses.first().timeMs);
+        return firstMs;
+    }
+
+    /// A group that lost messages all the time between its last two problems has never caught up.
+    void joinAcrossLosses(const QList<PartitionPast>& partitions) {
+        if (m_past.problems.size() < 2)
+            return;
+        const problems::Problem later = m_past.problems.last();
+        problems::Problem& earlier = m_past.problems[m_past.problems.size() - 2];
+        const qint64 lossMs = firstLossMs(later, partitions);
+        if (!later.beganEarlier || earlier.kind != later.kind || lossMs == 0 ||
+            lossMs > earlier.endMs + series::kMinuteMs)
+            return;
+        earlier.seenMs = later.seenMs;
+        earlier.endMs = later.endMs;
+        earlier.endedEarlier = later.endedEarlier;
+        m_past.problems.removeLast();
     }
 
     /// Nothing is known from the end of the last span until this time.

@@ -118,7 +118,10 @@ Problem measureLag(const session::Group& group, const QList<Subscription>& limit
 
 bool hasGrownWhileWatched(const timeline::Timeline& timeline, const QString& topic) {
     return std::ranges::any_of(timeline.topics.value(topic).partitions, [&timeline](const timeline::Log& log) {
-        return static_cast<double>(log.ends.last()) > log.ends.at(timeline.resumedMs);
+        // What the first reading after a break finds may have been written at any time in that break.
+        const auto& points = log.ends.points;
+        const auto first = std::ranges::lower_bound(points, timeline.resumedMs, {}, &timeline::Trail::Point::timeMs);
+        return first != points.end() && log.ends.last() > first->offset;
     });
 }
 

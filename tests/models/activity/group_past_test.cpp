@@ -2,10 +2,12 @@
 #include "models/activity/past_jobs.h"
 #include "models/diagnosis/diagnose.h"
 #include "models/diagnosis/inquirer.h"
+#include "models/series/history.h"
 #include "models/session/recorder.h"
 #include "tests/models/week/model_readers.h"
 #include "tests/support/test_registry.h"
 
+#include <QTemporaryDir>
 #include <QTest>
 
 using namespace models;
@@ -169,6 +171,28 @@ private slots:
         const double lost = std::accumulate(group.losses.cbegin(), group.losses.cend(), 0.0);
         QVERIFY(lost > 0);
         QVERIFY2(std::abs(found - lost) < lost / 20, qPrintable(u"%1 of %2"_s.arg(found).arg(lost)));
+    }
+
+    void anOvertakenGroupFellBehindBeforeTheOldestMessage() {
+        const QTemporaryDir folder;
+        const auto history = series::History::open(folder.filePath(u"history.db"_s)).value();
+        m_model->topics[u"clicks"_s].retentionMs = kMinuteMs;
+        pass(10 * kMinuteMs);
+        m_model->groups[u"analytics"_s].speed = 5;
+        const qint64 slowMs = m_model->nowMs;
+        // Each look remembers some ends that the next one can no longer read.
+        for (const qint64 minutes : {4, 5, 12, 2, 3}) {
+            pass(minutes * kMinuteMs);
+            for (const qint64 spanMs : {30 * kMinuteMs, 6 * kHourMs}) {
+                past::Budget budget = past::Budget::ofGroup();
+                const auto period = past::Period::rounded(m_model->nowMs - spanMs, m_model->nowMs);
+                const auto past =
+                    reconstructorOf(*m_model, history)->readGroup({u"analytics"_s, period, kDayMs}, budget);
+                QCOMPARE(past->problems.size(), 1);
+                QVERIFY(past->problems.first().isOpen());
+                QVERIFY(std::abs(past->problems.first().startMs - slowMs) <= 3 * kTickMs);
+            }
+        }
     }
 
     void onlyTheGapsInWhatWasWatchedAreRead() {

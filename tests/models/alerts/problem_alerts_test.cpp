@@ -286,6 +286,17 @@ private slots:
         }
     }
 
+    void aTopicThatFellSilentInABreakIsNotCalledFine() {
+        const Rule rule = defaultRule(Kind::Silent, u"a"_s);
+        m_monitor->set(rule);
+        m_cluster->sleep(300);
+        reader().written = 0;
+        m_cluster->sleep(300);
+        m_cluster->answerFirst(u"healthy"_s);
+        after(60);
+        QVERIFY(m_monitor->rules().value(rule.id()).status() == Status::Unknown);
+    }
+
     void aSilentTopicAlertsOnceAcrossARestart() {
         reader().written = 0;
         QCOMPARE(after(400), u"firing silent a");

@@ -55,6 +55,8 @@ struct JudgedCluster {
         for (int passed = 0; passed < seconds; passed += kStepSeconds)
             advance();
     }
+    /// Only this topic's leader answers, a step before the others.
+    void answerFirst(const QString& topic) { m_recorder.noteEnd({topic, 0}, {}, readers[topic].end, {nowMs}); }
     /// Every record, open or ended, as "kind subject".
     [[nodiscard]] QString records() const {
         QStringList all;
