@@ -131,16 +131,20 @@ def stop(cluster: Cluster, brokers: list[int], *words: object) -> dict[str, Any]
     return answer
 
 
-def findings() -> dict[str, list[str]]:
+def all_findings() -> dict[str, list[str]]:
     """The subjects of each finding about availability."""
     found = json.loads(samsa("review", "-c", NAME, "--json", code=(0, 3)))["findings"]
     return {each["id"]: each["subjects"] for each in found if each["area"] == "availability"}
 
 
+def findings() -> dict[str, list[str]]:
+    """Each move leaves its throttle, and removing that would take the move's place as the change to undo."""
+    return {finding: subjects for finding, subjects in all_findings().items() if finding != "leftover-throttle"}
+
+
 def change(cluster: Cluster, *words: str) -> None:
     samsa(*words, "-c", NAME, "--yes")
     samsa("partition", "moves", "--wait", "-c", NAME)
-    samsa("partition", "throttle", "--remove", "-c", NAME, "--yes")
     cluster.await_rest()
 
 
@@ -182,7 +186,9 @@ def each_fix_works(cluster: Cluster) -> None:
     change(cluster, "finding", "fix", "stop-broker")
     wait("another broker may stop", lambda: "stop-broker" not in findings())
     cluster.start_all()
-    samsa("partition", "throttle", "--remove", "-c", NAME, "--yes")
+    wait("the review finds the throttle", lambda: "leftover-throttle" in all_findings())
+    change(cluster, "finding", "fix", "leftover-throttle")
+    wait("the throttle is gone", lambda: "leftover-throttle" not in all_findings())
 
 
 def random_layouts_fail_as_predicted(cluster: Cluster, seed: int) -> None:
