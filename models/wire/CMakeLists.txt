@@ -12,8 +12,8 @@ samsa_qt_library(models_wire
     share_deliveries.cpp maintenance_tiers.cpp bulk_topic_client.cpp batch_format.cpp batch_pipeline.cpp batch_producer.cpp batch_writer.cpp
     shared_connections.cpp topic_tail.cpp
     group_records.cpp offsets_topic.cpp
-    offset_client.cpp coordinator_check.cpp access_probes.cpp
+    fetch.cpp offset_client.cpp coordinator_check.cpp access_probes.cpp
   LINKS models_base models_client models_network Qt6::Core Qt6::Network
   PRIVATE_LINKS broker_protocol broker_security OpenSSL::SSL OpenSSL::Crypto ${gssapi})
-samsa_cold(models_wire EXCEPT batch_producer.cpp borrowed_scan.cpp fetch_reader.cpp fetched_records.cpp group_records.cpp
-  native_scan_worker.cpp wire_queries.cpp)
+samsa_cold(models_wire EXCEPT batch_producer.cpp borrowed_scan.cpp fetch.cpp fetch_reader.cpp fetched_records.cpp
+  group_records.cpp native_scan_worker.cpp wire_queries.cpp)

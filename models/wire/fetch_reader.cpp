@@ -1,10 +1,10 @@
 #include "models/wire/fetch_reader.h"
 
 #include "embedded-broker/protocol/kafka_error.h"
-#include "embedded-broker/protocol/messages/fetch_request.h"
 #include "embedded-broker/protocol/messages/metadata_request.h"
 #include "models/base/reason.h"
 #include "models/wire/conversions.h"
+#include "models/wire/fetch.h"
 #include "models/wire/fetched_records.h"
 #include "models/wire/promised.h"
 #include "models/wire/request_router.h"
@@ -111,7 +111,6 @@ private:
     using Offsets = QList<client::OffsetResult>;
     using OffsetRequests = std::vector<std::pair<QList<client::OffsetQuery>, client::Answer<Offsets>>>;
     static constexpr Versions kNoAutoCreate{.first = 4};
-    static constexpr Versions kTopicsByName{.first = 4, .last = 12};
     static constexpr auto kRetryPause = 100ms;
 
     struct Cursor {
@@ -310,23 +309,15 @@ private:
         // A waiting fetch holds up the connection, so it only waits for messages that are known to exist. Kafka 3.6
         // and 3.7 give up reading from remote storage when the wait is over.
         const bool slow = std::ranges::any_of(partitions, [this](int partition) { return m_cursors[partition].slow; });
-        protocol::FetchRequest request;
-        request.replicaId = -1;
-        request.minBytes = slow ? 1 : 0;
-        request.maxWaitMs = slow ? 5000 : 100;
-        request.maxBytes = 8 << 20;
-        request.isolationLevel = m_committed ? 1 : 0;
-        auto& topic = request.topics.emplace_back();
-        topic.topic = m_topic.toStdString();
+        const FetchOptions options{
+            .readCommitted = m_committed, .waitMs = slow ? 5000 : 100, .bytesMin = slow ? 1 : 0, .bytesMax = 8 << 20};
+        QList<FetchPosition> positions;
         for (const int partition : partitions) {
             m_cursors[partition].fetch = number;
-            auto& asked = topic.partitions.emplace_back();
-            asked.partition = partition;
-            asked.fetchOffset = m_cursors[partition].next;
-            asked.partitionMaxBytes = 1 << 20;
+            positions.append({{m_topic, partition}, m_cursors[partition].next, 1 << 20});
         }
         m_fetching.insert(leader);
-        send<protocol::FetchResponse>(m_brokers[leader], std::move(request), 30s, kTopicsByName,
+        send<protocol::FetchResponse>(m_brokers[leader], fetchRequest(positions, options), 30s, kFetchVersions,
                                       [this, leader, number](const auto& answer) {
                                           m_fetching.remove(leader);
                                           takeFetch(number, answer);
@@ -338,11 +329,10 @@ private:
             // The connection keeps quiet by itself. This is for callers that would take the pause for a failure.
             m_throttledUntil =
                 std::max(m_throttledUntil, SteadyClock::now() + std::chrono::milliseconds(answer->throttleTimeMs));
-            for (const auto& topic : answer->responses)
-                for (const auto& data : topic.partitions)
-                    if (const auto found = m_cursors.find(data.partitionIndex);
-                        found != m_cursors.end() && found->second.fetch == number)
-                        takePartition(found->second, data);
+            for (const auto& [fetched, data] : partitionsIn(*answer))
+                if (const auto found = m_cursors.find(fetched.partition);
+                    found != m_cursors.end() && found->second.fetch == number)
+                    takePartition(found->second, *data);
         }
         for (auto& [partition, cursor] : m_cursors) {
             if (cursor.fetch != number)
@@ -353,7 +343,7 @@ private:
         }
     }
 
-    void takePartition(Cursor& cursor, const FetchedRecords::Data& data) {
+    void takePartition(Cursor& cursor, const FetchedData& data) {
         const auto number = std::exchange(cursor.fetch, 0);
         if (data.errorCode == protocol::code(Code::OffsetOutOfRange))
             return startOver(data.partitionIndex);

@@ -9,14 +9,10 @@
 
 namespace models::wire {
 
-FetchedRecords::FetchedRecords(const Data& data, bool committed)
+FetchedRecords::FetchedRecords(const FetchedData& data, bool committed)
     : m_partition(data.partitionIndex)
-    , m_bytes(data.records.slice()) {
-    if (committed && data.abortedTransactions)
-        for (const auto& transaction : *data.abortedTransactions)
-            m_aborted.emplace_back(transaction.firstOffset, transaction.producerId);
-    std::ranges::sort(m_aborted, std::greater<>());
-}
+    , m_bytes(data.records.slice())
+    , m_aborted(committed ? AbortedTransactions(data) : AbortedTransactions()) {}
 
 bool FetchedRecords::hasBatch() const {
     if (m_bytes.empty())
@@ -35,14 +31,10 @@ Result<QList<client::Record>> FetchedRecords::takeBatch(qint64& position, bool c
                                                                                : ErrorCode::Corrupt);
     if (checkCrc && !batch->crcValid())
         return unreadable(Reason::tr("the checksum of a batch is wrong"));
-    for (; !m_aborted.empty() && m_aborted.back().first <= batch->lastOffset(); m_aborted.pop_back())
-        m_aborting.insert(m_aborted.back().second);
+    m_aborted.advanceTo(*batch);
 
     QList<client::Record> records;
-    if (batch->isControl()) {
-        if (isAbortMarker(*batch))
-            m_aborting.remove(batch->producerId());
-    } else if (batch->recordCount() > 0 && !(batch->isTransactional() && m_aborting.contains(batch->producerId()))) {
+    if (!batch->isControl() && batch->recordCount() > 0 && !m_aborted.contains(*batch)) {
         auto piece = scanBatchOf(*batch, m_partition, position, batch->nextOffset());
         std::vector<std::byte> unpacked;
         if (batch->codec() != protocol::Codec::None) {

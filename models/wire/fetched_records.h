@@ -2,10 +2,9 @@
 // Inside models/wire: what one fetch brought for one partition, unpacked a batch at a time.
 
 #include "embedded-broker/protocol/compression.h"
-#include "embedded-broker/protocol/messages/fetch_response.h"
 #include "models/client/kafka_types.h"
+#include "models/wire/fetch.h"
 
-#include <QSet>
 #include <map>
 
 namespace models::wire {
@@ -19,10 +18,9 @@ using SizesByCodec = std::map<broker::protocol::Codec, BatchSizes>;
 
 class FetchedRecords {
 public:
-    using Data = broker::protocol::FetchResponse::FetchableTopicResponse::PartitionData;
     FetchedRecords() = default;
     /// `committed`: aborted transactions are left out.
-    FetchedRecords(const Data& data, bool committed);
+    FetchedRecords(const FetchedData& data, bool committed);
 
     /// A batch that the broker cut short does not count.
     [[nodiscard]] bool hasBatch() const;
@@ -33,8 +31,7 @@ public:
 private:
     int m_partition = 0;
     broker::Slice m_bytes;
-    std::vector<std::pair<qint64, qint64>> m_aborted; ///< first offset and producer; the earliest comes last
-    QSet<qint64> m_aborting;                          ///< producers whose abort marker is still to come
+    AbortedTransactions m_aborted;
 };
 
 } // namespace models::wire

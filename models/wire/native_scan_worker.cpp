@@ -1,9 +1,8 @@
 // One connection to one leader.
-#include "embedded-broker/protocol/messages/fetch_request.h"
-#include "embedded-broker/protocol/messages/fetch_response.h"
 #include "models/base/engine_errors.h"
 #include "models/base/reason.h"
 #include "models/wire/batch_view.h"
+#include "models/wire/fetch.h"
 #include "models/wire/kafka_error.h"
 #include "models/wire/scan_worker.h"
 #include "models/wire/unpack_limit.h"
@@ -15,7 +14,6 @@ namespace {
 
 using namespace std::chrono_literals;
 
-constexpr std::int16_t kFetchVersionMax = 12; // from 13 on topics are named by ids, which says nothing more here
 constexpr auto kFetchAnswerTimeout = 30s;
 constexpr auto kThrottledMax = 5min; ///< of nothing but waiting for a quota
 constexpr int kFetchBytesMin = 64 << 10;
@@ -146,21 +144,13 @@ void NativeScan::strike(PartitionScan* part, const Error& error) {
 }
 
 Result<std::vector<std::byte>> NativeScan::Fetch::frame(const BrokerVersions& versions, std::int32_t correlation) {
-    const auto version = TRY(versions.of<protocol::FetchRequest>(Attempt::tr("fetch"), {.last = kFetchVersionMax}));
+    const auto version = TRY(versions.of<protocol::FetchRequest>(Attempt::tr("fetch"), kFetchVersions));
     m_version = version;
-    protocol::FetchRequest request;
-    request.replicaId = -1;
-    request.maxWaitMs = m_partitionScan->waitMs;
-    request.minBytes = 1;
-    request.maxBytes = m_partitionScan->fetchBytes;
     const bool asksForAborted = m_scan.m_options.marksTransactions && m_partitionScan->stage == Stage::Stable;
-    request.isolationLevel = m_scan.m_options.readCommitted || asksForAborted ? 1 : 0;
-    auto& topic = request.topics.emplace_back();
-    topic.topic = m_scan.m_topic.toStdString();
-    auto& partition = topic.partitions.emplace_back();
-    partition.partition = m_partitionScan->partition;
-    partition.fetchOffset = m_partitionScan->fetchNext;
-    partition.partitionMaxBytes = m_partitionScan->fetchBytes;
+    const FetchPosition position{
+        {m_scan.m_topic, m_partitionScan->partition}, m_partitionScan->fetchNext, m_partitionScan->fetchBytes};
+    const auto request = fetchRequest({position}, {.readCommitted = m_scan.m_options.readCommitted || asksForAborted,
+                                                   .waitMs = m_partitionScan->waitMs});
     m_partitionScan->sentAt = Clock::now();
     return frameOf(request, m_version, correlation, clientId);
 }
@@ -291,16 +281,14 @@ void NativeScan::Fetch::fail(const Error& error) {
 bool NativeScan::readHeads(Worker& worker, PartitionScan* part, const Result<protocol::FetchResponse>& response,
                            std::chrono::milliseconds quiet) {
     worker.batches.clear();
-    worker.aborted.clear();
-    worker.aborting.clear();
+    worker.aborted = AbortedTransactions();
     worker.hole.reset();
     const QString what = QStringLiteral("%1-%2").arg(m_topic).arg(part->partition);
-    const protocol::FetchResponse::FetchableTopicResponse::PartitionData* data = nullptr;
+    const FetchedData* data = nullptr;
     if (response)
-        for (const auto& topic : response->responses)
-            for (const auto& partition : topic.partitions)
-                if (topic.topic == m_topic.toStdString() && partition.partitionIndex == part->partition)
-                    data = &partition;
+        for (const auto& [partition, fetched] : partitionsIn(*response))
+            if (partition.topic == m_topic && partition.partition == part->partition)
+                data = fetched;
     const std::int16_t code = !response ? 0 : response->errorCode != 0 ? response->errorCode : data != nullptr ? data->errorCode : 0;
     if (response && response->throttleTimeMs > 0 && data == nullptr && code == 0) {
         throttled(worker, part, quiet);
@@ -328,11 +316,8 @@ bool NativeScan::readHeads(Worker& worker, PartitionScan* part, const Result<pro
             strike(part, error);
         return false;
     }
-    if ((m_options.readCommitted || m_options.marksTransactions) && data->abortedTransactions) {
-        for (const auto& transaction : *data->abortedTransactions)
-            worker.aborted.emplace_back(transaction.firstOffset, transaction.producerId);
-        std::sort(worker.aborted.begin(), worker.aborted.end());
-    }
+    if (m_options.readCommitted || m_options.marksTransactions)
+        worker.aborted = AbortedTransactions(*data);
 
     // The bytes live in worker.frame; `response` may go.
     const broker::Slice records = data->records.slice();
@@ -434,8 +419,7 @@ TransactionState NativeScan::transactionOf(const Worker& worker, const Partition
     if (!batch.isTransactional())
         return TransactionState::Settled;
     if (!worker.isUnstable)
-        return std::ranges::count(worker.aborting, batch.producerId()) > 0 ? TransactionState::Aborted
-                                                                           : TransactionState::Settled;
+        return worker.aborted.contains(batch) ? TransactionState::Aborted : TransactionState::Settled;
     const auto marker = part.markers.lower_bound({batch.producerId(), batch.baseOffset()});
     const bool hasEnded = marker != part.markers.end() && marker->first.first == batch.producerId();
     return hasEnded ? marker->second : TransactionState::Open;
@@ -461,14 +445,8 @@ void NativeScan::scanBatches(Worker& worker, PartitionScan* part) {
 }
 
 void NativeScan::scanBatch(Worker& worker, PartitionScan* part, const protocol::RecordBatchView& batch) {
-    while (!worker.aborted.empty() && worker.aborted.front().first <= batch.lastOffset()) {
-        worker.aborting.push_back(worker.aborted.front().second);
-        worker.aborted.erase(worker.aborted.begin());
-    }
+    worker.aborted.advanceTo(batch);
     if (batch.isControl()) {
-        // Its abort marker ends what a producer had aborted.
-        if (isAbortMarker(batch))
-            std::erase(worker.aborting, batch.producerId());
         m_sink->marker(worker.id, part->partition, batch.baseOffset(), batch.lastOffset());
         if (!m_options.takesMarkers)
             return;

@@ -1,11 +1,10 @@
 #include "models/wire/offset_client.h"
 
-#include "embedded-broker/protocol/messages/fetch_request.h"
-#include "embedded-broker/protocol/messages/fetch_response.h"
 #include "embedded-broker/protocol/messages/metadata_request.h"
 #include "embedded-broker/protocol/record_batch.h"
 #include "models/client/admin_types.h"
 #include "models/wire/conversions.h"
+#include "models/wire/fetch.h"
 #include "models/wire/fetched_records.h"
 #include "models/wire/promised.h"
 #include "models/wire/request_router.h"
@@ -41,28 +40,14 @@ struct MeteredResponse : Base {
     }
 };
 
-constexpr Versions kFetchByTopicName{.last = 12};
-
 protocol::FetchRequest positionsRequest(const QList<OffsetClient::Position>& positions, int bytesEach) {
-    protocol::FetchRequest request;
-    request.replicaId = -1;
-    request.maxWaitMs = 500; // Only tiered storage needs the time, because no bytes are waited for.
-    request.minBytes = 0;
-    request.maxBytes = bytesEach * static_cast<int>(positions.size());
-    for (const auto& [partition, offset] : positions) {
-        const auto name = partition.topic.toStdString();
-        if (request.topics.empty() || request.topics.back().topic != name)
-            request.topics.emplace_back().topic = name;
-        auto& asked = request.topics.back().partitions.emplace_back();
-        asked.partition = partition.partition;
-        asked.fetchOffset = offset;
-        asked.partitionMaxBytes = bytesEach;
-    }
-    return request;
+    QList<FetchPosition> asked;
+    for (const auto& [partition, offset] : positions)
+        asked.append({partition, offset, bytesEach});
+    return fetchRequest(asked, {.bytesMin = 0});
 }
 
-template <class PartitionResponse>
-OffsetClient::Timestamps timestampsOf(const OffsetClient::Position& position, const PartitionResponse& response) {
+OffsetClient::Timestamps timestampsOf(const OffsetClient::Position& position, const FetchedData& response) {
     constexpr qsizetype kRecordsMax = 1000;
     constexpr std::size_t kUnpackedBytesMax = 64 << 20;
     OffsetClient::Timestamps found{position.first};
@@ -88,11 +73,9 @@ QList<OffsetClient::Timestamps> timestampsIn(const QList<OffsetClient::Position>
                                              const protocol::FetchResponse& response) {
     const QHash<client::TopicPartition, qint64> offsets(positions.begin(), positions.end());
     QList<OffsetClient::Timestamps> all;
-    for (const auto& topic : response.responses)
-        for (const auto& each : topic.partitions)
-            if (const client::TopicPartition partition{QString::fromStdString(topic.topic), each.partitionIndex};
-                offsets.contains(partition))
-                all.append(timestampsOf({partition, offsets[partition]}, each));
+    for (const auto& [partition, data] : partitionsIn(response))
+        if (offsets.contains(partition))
+            all.append(timestampsOf({partition, offsets[partition]}, *data));
     return all;
 }
 
@@ -106,7 +89,7 @@ qint64 bytesWithZstd(const protocol::RecordBatchView& batch) {
     return stored - std::ssize(batch.compressedRecords()) + std::ssize(packed);
 }
 
-Result<BatchSample> batchSampleOf(const client::TopicPartition& partition, const FetchedRecords::Data& response,
+Result<BatchSample> batchSampleOf(const client::TopicPartition& partition, const FetchedData& response,
                                   const SampleOptions& options) {
     if (response.errorCode != 0)
         return std::unexpected(kafkaError(client::partitionName(partition), response.errorCode));
@@ -130,12 +113,8 @@ Result<BatchSample> batchSampleOf(const client::TopicPartition& partition, const
 
 OffsetClient::Samples batchSamplesIn(const protocol::FetchResponse& response, const SampleOptions& options) {
     OffsetClient::Samples samples;
-    for (const auto& topic : response.responses) {
-        for (const auto& each : topic.partitions) {
-            const client::TopicPartition partition{QString::fromStdString(topic.topic), each.partitionIndex};
-            samples.insert(partition, batchSampleOf(partition, each, options));
-        }
-    }
+    for (const auto& [partition, data] : partitionsIn(response))
+        samples.insert(partition, batchSampleOf(partition, *data, options));
     return samples;
 }
 
@@ -274,7 +253,7 @@ QList<Result<QList<OffsetClient::Timestamps>>> OffsetClient::fetchTimestamps(con
         answers.append(m_private->library ? unsupportedByLibrary<QList<Timestamps>>(what)
                                           : m_private->askLeader<protocol::FetchResponse>(
                                                 request.leader, positionsRequest(request.queries, bytesEach), what,
-                                                kFetchByTopicName, convert));
+                                                kFetchVersions, convert));
     }
     return resultsOfAll(answers);
 }
@@ -290,7 +269,7 @@ QList<Result<OffsetClient::Samples>> OffsetClient::fetchSamples(const QList<Requ
         answers.append(m_private->library ? unsupportedByLibrary<Samples>(what)
                                           : m_private->askLeader<protocol::FetchResponse>(
                                                 leader, positionsRequest(positions, options.bytesEach), what,
-                                                kFetchByTopicName, convert));
+                                                kFetchVersions, convert));
     return resultsOfAll(answers);
 }
 

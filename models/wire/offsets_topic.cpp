@@ -1,11 +1,10 @@
 #include "models/wire/offsets_topic.h"
 
 #include "embedded-broker/protocol/messages/describe_groups_request.h"
-#include "embedded-broker/protocol/messages/fetch_request.h"
-#include "embedded-broker/protocol/messages/fetch_response.h"
 #include "embedded-broker/protocol/messages/metadata_request.h"
 #include "models/wire/admin_client.h"
 #include "models/wire/conversions.h"
+#include "models/wire/fetch.h"
 #include "models/wire/promised.h"
 #include "models/wire/request_router.h"
 #include "models/wire/shared_connections.h"
@@ -56,25 +55,17 @@ public:
 
     Result<void> fetch(int partition, qint64 offset, qint64 bytesMax,
                        const std::function<void(std::string_view)>& take) override {
-        protocol::FetchRequest request;
-        request.replicaId = -1;
-        request.maxWaitMs = kFetchWaitMs;
-        request.minBytes = 1;
-        request.maxBytes = static_cast<std::int32_t>(bytesMax);
-        auto& topic = request.topics.emplace_back();
-        topic.topic = m_topic.toStdString();
-        auto& asked = topic.partitions.emplace_back();
-        asked.partition = partition;
-        asked.fetchOffset = offset;
-        asked.partitionMaxBytes = request.maxBytes;
+        const FetchPosition position{{m_topic, partition}, offset, static_cast<int>(bytesMax)};
+        const auto request = fetchRequest({position}, {});
         return atLeader<void>(partition, [&](const Address& leader) -> Result<void> {
-            const auto answer = TRY(m_router.at<protocol::FetchResponse>(leader, request, Attempt::tr("fetch"),
-                                                                         {.last = kLastFetchByName}));
+            const auto answer =
+                TRY(m_router.at<protocol::FetchResponse>(leader, request, Attempt::tr("fetch"), kFetchVersions));
             if (answer.errorCode != 0)
                 return std::unexpected(kafkaError(m_topic, answer.errorCode));
-            if (answer.responses.empty() || answer.responses[0].partitions.empty())
+            const auto fetched = partitionsIn(answer);
+            if (fetched.empty())
                 return {}; // A quota has held the partition back.
-            const auto& data = answer.responses[0].partitions[0];
+            const auto& data = *fetched.front().second;
             if (data.errorCode != 0)
                 return std::unexpected(kafkaError(m_topic, data.errorCode));
             take(data.records.slice().text());
@@ -117,8 +108,6 @@ private:
     static constexpr std::int16_t kUnknownTopic = 3;
     static constexpr std::int16_t kNoLeader = 5;
     static constexpr std::int16_t kOffsetNotAvailable = 78; ///< A new leader says so until it has caught up.
-    static constexpr std::int16_t kLastFetchByName = 12;
-    static constexpr int kFetchWaitMs = 500;
     static constexpr std::chrono::seconds kElectionWait{3};
 
     /// Asks the partition's leader, and follows it if it has moved.

@@ -2,6 +2,7 @@
 // Inside models/wire: what one thread of a scan has for itself.
 
 #include "models/wire/broker_connection.h"
+#include "models/wire/fetch.h"
 #include "models/wire/native_scan.h"
 
 namespace models::wire {
@@ -26,9 +27,7 @@ struct NativeScan::Worker {
     FrameBuffer frame;
     std::vector<std::byte> unpacked;
     std::vector<protocol::RecordBatchView> batches; ///< of the answer in `frame`
-    /// Of the answer, by first offset: producers whose records up to their abort marker do not count.
-    std::vector<std::pair<qint64, qint64>> aborted; ///< (first offset, producer id)
-    std::vector<qint64> aborting;
+    AbortedTransactions aborted;                    ///< of the same answer
     bool isUnstable = false; ///< The answer is from after the last stable offset, so `aborted` says nothing.
     /// A stretch of the answer that could not be made out.
     std::optional<ScanProblem> hole;

@@ -1,12 +1,11 @@
 #include "models/wire/transaction_inspector.h"
 
-#include "embedded-broker/protocol/messages/fetch_request.h"
-#include "embedded-broker/protocol/messages/fetch_response.h"
 #include "embedded-broker/protocol/messages/metadata_request.h"
 #include "embedded-broker/protocol/messages/metadata_response.h"
 #include "embedded-broker/protocol/record_batch.h"
 #include "models/base/reason.h"
 #include "models/wire/client_runtime.h"
+#include "models/wire/fetch.h"
 #include "models/wire/kafka_error.h"
 
 #include <algorithm>
@@ -14,12 +13,8 @@
 namespace models::wire {
 namespace {
 
-constexpr std::int16_t kFetchFirst = 4; ///< the first that knows of isolation
-constexpr std::int16_t kFetchLast = 12; ///< from 13 on topics are named by ids
 constexpr int kPartitionBytesMax = 256 << 10;
 constexpr int kRoundsMax = 32;
-
-using PartitionData = protocol::FetchResponse::FetchableTopicResponse::PartitionData;
 
 struct Layout {
     std::map<int, Address> brokers;
@@ -55,34 +50,18 @@ Result<Layout> layoutOf(ClientRuntime& runtime, const QStringList& servers, cons
 }
 
 /// The next offset after what the answer brought.
-qint64 inspectBatches(const PartitionData& data, const InspectRange& range, TransactionsSeen& seen) {
-    std::vector<std::pair<qint64, qint64>> aborted; // first offset, producer
-    if (data.abortedTransactions)
-        for (const auto& transaction : *data.abortedTransactions)
-            aborted.emplace_back(transaction.firstOffset, transaction.producerId);
-    std::sort(aborted.begin(), aborted.end());
-    std::vector<qint64> aborting;
-    std::size_t taken = 0;
+qint64 inspectBatches(const FetchedData& data, const InspectRange& range, TransactionsSeen& seen) {
+    AbortedTransactions aborted(data);
     qint64 next = range.from;
     const auto records = data.records.slice();
     protocol::BatchWalker walker(records.bytes());
     while (const auto batch = walker.next()) {
-        for (; taken < aborted.size() && aborted[taken].first <= batch->lastOffset(); ++taken)
-            aborting.push_back(aborted[taken].second);
+        aborted.advanceTo(*batch);
         seen.any = seen.any || batch->isTransactional();
         const bool counts = batch->nextOffset() > next;
         next = std::max<qint64>(next, batch->nextOffset());
-        if (batch->isControl()) {
-            // A transaction's marker ends what its producer had aborted.
-            if (auto reader = protocol::RecordReader::open(*batch, 1 << 20))
-                if (const auto record = reader->next();
-                    record && *record &&
-                    protocol::controlRecordType((*record)->key) == protocol::ControlRecordType::Abort)
-                    std::erase(aborting, batch->producerId());
-        } else if (counts && batch->isTransactional() &&
-                   std::find(aborting.begin(), aborting.end(), batch->producerId()) != aborting.end()) {
+        if (counts && !batch->isControl() && aborted.contains(*batch))
             seen.aborted.append({range.partition, batch->baseOffset(), batch->lastOffset(), batch->producerId()});
-        }
         if (next >= range.to)
             break;
     }
@@ -104,6 +83,8 @@ void TransactionInspector::cancel() {
 Result<TransactionsSeen> TransactionInspector::at(const QString& topic, QList<InspectRange> ranges,
                                                   std::chrono::milliseconds timeout, qint64 bytesMax) {
     const auto layout = TRY(layoutOf(*m_private, m_servers, topic, timeout));
+    const FetchOptions options{
+        .readCommitted = true, .bytesMin = 0, .bytesMax = static_cast<int>(std::min<qint64>(bytesMax, 64 << 20))};
     TransactionsSeen seen;
     qint64 bytes = 0;
     std::optional<Error> failed;
@@ -119,50 +100,37 @@ Result<TransactionsSeen> TransactionInspector::at(const QString& topic, QList<In
         QList<qsizetype> done;
         const qint64 before = bytes;
         for (const auto& [leader, asked] : byLeader) {
-            protocol::FetchRequest request;
-            request.replicaId = -1;
-            request.maxWaitMs = 500; // as in native_scan.h; what is there is answered at once
-            request.minBytes = 0;
-            request.maxBytes = static_cast<std::int32_t>(std::min<qint64>(bytesMax, 64 << 20));
-            request.isolationLevel = 1;
-            auto& of = request.topics.emplace_back();
-            of.topic = topic.toStdString();
-            for (auto it = asked.cbegin(); it != asked.cend(); ++it) {
-                auto& partition = of.partitions.emplace_back();
-                partition.partition = it.key();
-                partition.fetchOffset = ranges[it.value()].from;
-                partition.partitionMaxBytes = kPartitionBytesMax;
-            }
+            QList<FetchPosition> positions;
+            for (auto it = asked.cbegin(); it != asked.cend(); ++it)
+                positions.append({{topic, it.key()}, ranges[it.value()].from, kPartitionBytesMax});
             const auto answer = m_private->wait<protocol::FetchResponse>(
-                layout.brokers.at(leader), request, Attempt::tr("transactions of %1").arg(topic), timeout,
-                {.first = kFetchFirst, .last = kFetchLast});
+                layout.brokers.at(leader), fetchRequest(positions, options),
+                Attempt::tr("transactions of %1").arg(topic), timeout, kFetchVersions);
             if (!answer || answer->errorCode != 0) {
                 failed = answer ? kafkaError(topic, answer->errorCode) : answer.error();
                 for (const auto index : asked)
                     done.append(index);
                 continue;
             }
-            for (const auto& each : answer->responses) {
-                for (const auto& data : each.partitions) {
-                    const auto index = asked.value(data.partitionIndex, -1);
-                    if (index < 0)
-                        continue;
-                    if (data.errorCode != 0) {
-                        done.append(index);
-                        continue;
-                    }
-                    auto& range = ranges[index];
-                    bytes += static_cast<qint64>(data.records.slice().bytes().size());
-                    const qint64 next = inspectBatches(data, range, seen);
-                    const qint64 stable = data.lastStableOffset < 0 ? data.highWatermark : data.lastStableOffset;
-                    if (next >= stable && stable < data.highWatermark)
-                        seen.stableEnds.insert(range.partition, stable);
-                    const bool over = next >= range.to || next >= stable;
-                    seen.seen.append({range.partition, range.from, over ? range.to : next});
-                    range.from = next;
-                    if (over)
-                        done.append(index);
+            for (const auto& [fetched, data] : partitionsIn(*answer)) {
+                const auto index = asked.value(fetched.partition, -1);
+                if (index < 0)
+                    continue;
+                if (data->errorCode != 0) {
+                    done.append(index);
+                    continue;
                 }
+                auto& range = ranges[index];
+                bytes += static_cast<qint64>(data->records.slice().bytes().size());
+                const qint64 next = inspectBatches(*data, range, seen);
+                const qint64 stable = data->lastStableOffset < 0 ? data->highWatermark : data->lastStableOffset;
+                if (next >= stable && stable < data->highWatermark)
+                    seen.stableEnds.insert(range.partition, stable);
+                const bool over = next >= range.to || next >= stable;
+                seen.seen.append({range.partition, range.from, over ? range.to : next});
+                range.from = next;
+                if (over)
+                    done.append(index);
             }
         }
         if (done.isEmpty() && bytes == before)
