@@ -1,6 +1,6 @@
 #pragma once
 // `samsa cluster serve`: the lab for test suites, as one JSON object per line on standard input and output.
-// docs/test-suites.md describes the lines. Both functions return the exit code.
+// docs/syntax.md describes the lines. Both functions return the exit code.
 
 #include "app/cli/options.h"
 

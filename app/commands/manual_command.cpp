@@ -46,7 +46,7 @@ QString contentsText(const models::manual::Manual& manual) {
             text += u"\n%1:\n"_s.arg(group);
         text += u"  %1 %2\n"_s.arg(commandFor({page.name}).leftJustified(kPageCommandWidth - 1), page.title);
     }
-    return text + u'\n' + Text::tr("Add a heading to print one section, as in: samsa help install windows") + u'\n';
+    return text + u'\n' + Text::tr("Add a heading to print one section, as in: samsa help syntax times") + u'\n';
 }
 
 std::unexpected<models::Error> unknownSubject(const QString& problem, const QString& similar, const QString& advice) {

@@ -59,7 +59,8 @@ install(FILES "${pages}/completion/samsa.bash" DESTINATION share/bash-completion
 install(FILES "${pages}/completion/samsa.fish" DESTINATION share/fish/vendor_completions.d)
 install(FILES "${pages}/completion/_samsa" DESTINATION share/zsh/vendor-completions)
 # The program reads the manual, so it is not in share/doc, which some systems leave out.
-install(DIRECTORY "${PROJECT_SOURCE_DIR}/docs/" DESTINATION share/samsa/manual PATTERN make EXCLUDE)
+install(DIRECTORY "${PROJECT_SOURCE_DIR}/docs/" DESTINATION share/samsa/manual
+  PATTERN make EXCLUDE PATTERN developers EXCLUDE)
 install(FILES "${PROJECT_SOURCE_DIR}/LICENSE" DESTINATION share/doc/samsa RENAME copyright)
 
 # --- the Debian package: cpack, called by app/package ---

@@ -22,7 +22,7 @@ refuse_old_release() {
   local oldest='Debian 12' its_glibc=2.36 glibc advice=''
   if [ "$(base_distribution)" = ubuntu ]; then oldest='Ubuntu 24.04' its_glibc=2.39; fi
   glibc=$(getconf GNU_LIBC_VERSION)
-  if at_least "${glibc#glibc }" 2.35; then advice=' An archive from another machine may run here: see docs/install.md.'; fi
+  if at_least "${glibc#glibc }" 2.35; then advice=' An archive from another machine may run here: see docs/first-steps.md.'; fi
   at_least "${glibc#glibc }" "$its_glibc" ||
     die "$(os_field PRETTY_NAME) is too old to build Samsa, which needs $oldest or later, or a system based on it." \
       "Nothing was installed.$advice"
@@ -35,7 +35,7 @@ refuse_old_tools() {
     read -r tool name minimum <<<"$tool"
     found=$("$tool" --version 2>/dev/null | awk 'NR == 1' | grep -oE '[0-9]+(\.[0-9]+)+' | tail -n 1) || true
     at_least "${found:-0}" "$minimum" ||
-      die "Samsa needs $name $minimum or later, but \`$tool\` is ${found:-missing}. Nothing was installed. See docs/install.md."
+      die "Samsa needs $name $minimum or later, but \`$tool\` is ${found:-missing}. Nothing was installed. See docs/first-steps.md."
   done
 }
 

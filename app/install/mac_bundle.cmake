@@ -7,7 +7,7 @@ add_custom_target(bundle
   COMMAND "${CMAKE_COMMAND}" -E make_directory "${contents}/MacOS" "${contents}/Resources"
   COMMAND "${CMAKE_COMMAND}" -E copy ${programs} "$<TARGET_FILE:samsa-keychain>" "${contents}/MacOS"
   COMMAND "${CMAKE_COMMAND}" -E copy_directory "${PROJECT_SOURCE_DIR}/docs" "${contents}/Resources/manual"
-  COMMAND "${CMAKE_COMMAND}" -E rm "${contents}/Resources/manual/pictures/make"
+  COMMAND "${CMAKE_COMMAND}" -E rm -r "${contents}/Resources/manual/pictures/make" "${contents}/Resources/manual/developers"
   COMMAND sips -s format icns icons/512x512/apps/samsa.png --out "${contents}/Resources/samsa.icns"
   COMMAND codesign --force --deep --sign - "${CMAKE_BINARY_DIR}/Samsa.app"
   DEPENDS product VERBATIM)

@@ -134,7 +134,8 @@ def collect(build: Path, root: Path) -> Bundle:
     bundle.add_licenses(root / "usr/share/doc/samsa", ["libcli11-dev", "nlohmann-json3-dev"], others)
     copy(SOURCE / "LICENSE", root / "usr/share/doc/samsa/copyright")
     # The image has no window, and `samsa help` prints no pictures.
-    shutil.copytree(SOURCE / "docs", root / "usr/share/samsa/manual", ignore=shutil.ignore_patterns("pictures"))
+    left_out = shutil.ignore_patterns("pictures", "developers")
+    shutil.copytree(SOURCE / "docs", root / "usr/share/samsa/manual", ignore=left_out)
     return bundle
 
 

@@ -22,7 +22,7 @@ struct AlertState {
 /// Lists each rule. Under one with a wildcard, it also lists the subjects that have a problem or cannot be checked.
 QList<AlertState> alertStatesOf(const Monitor& monitor);
 
-/// docs/reference-operations.md describes the fields.
+/// docs/syntax.md describes the fields.
 QJsonObject stateReport(const Monitor& monitor, qint64 nowMs);
 
 /// Whether answers that the report needs are still on their way.

@@ -5,7 +5,7 @@
 
 namespace models::deadletters {
 
-// The record of resends stores this hash, so it must never change (docs/files.md).
+// The record of resends stores this hash, so it must never change (docs/developers/formats.md).
 OriginalId originalIdOf(const DeadLetter& failure, const client::Record& letter) {
     if (failure.partition < 0 || failure.offset < 0)
         return std::nullopt;

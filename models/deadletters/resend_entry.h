@@ -1,5 +1,5 @@
 #pragma once
-// An entry in the record of dead letters that were sent again. docs/files.md describes its key and value. Pure.
+// An entry in the record of dead letters that were sent again. docs/developers/formats.md describes it. Pure.
 
 #include "models/deadletters/original_id.h"
 

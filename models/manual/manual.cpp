@@ -27,11 +27,11 @@ struct Group {
 
 /// A page that is not named here is added to the last group.
 constexpr std::array kGroups{
-    Group{"Start here", "first-steps install connecting services command-line"},
-    Group{"For support staff", "find-and-replay sql decoding masking what-happened"},
-    Group{"For developers", "send local-clusters reproduce lab test-suites containers damage"},
-    Group{"For operators", "operate alerts backups state pipelines mirrors"},
-    Group{"Reference", "commands settings files figures security"},
+    Group{"Start here", "first-steps connecting command-line"},
+    Group{"Messages", "find-and-replay send decoding masking"},
+    Group{"For operators", "alerts consumers operate backups"},
+    Group{"For developers", "local-clusters lab test-suites"},
+    Group{"Reference", "commands settings syntax limits"},
 };
 
 QStringList pagesOf(const Group& group) {

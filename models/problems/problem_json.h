@@ -1,5 +1,5 @@
 #pragma once
-// A problem as webhooks and `samsa watch` report it. docs/reference-operations.md describes the fields.
+// A problem as webhooks and `samsa watch` report it. docs/syntax.md describes the fields.
 
 #include "models/problems/problem.h"
 

@@ -1,5 +1,5 @@
 #pragma once
-// The bytes in which history.db keeps pieces, as docs/files.md describes them. Nothing is rounded.
+// The bytes in which history.db keeps pieces, as docs/developers/formats.md describes them. Nothing is rounded.
 // Inside models/series.
 
 #include "models/series/pieces.h"

@@ -1,5 +1,5 @@
 #pragma once
-// A cluster's state as YAML. docs/state.md describes the format. Any thread.
+// A cluster's state as YAML. docs/syntax.md describes the format. Any thread.
 
 #include "models/base/error.h"
 #include "models/state/cluster_state.h"

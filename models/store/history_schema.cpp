@@ -31,7 +31,8 @@ const QList<Migration>& historyMigrations() {
                 PRIMARY KEY (cluster, topic, partition, offset)
             ) STRICT, WITHOUT ROWID;
         )sql"},
-        // docs/files.md describes the blobs. The rows of `sample` are converted, and then deleted, by models/series.
+        // docs/developers/formats.md describes the blobs.
+        // The rows of `sample` are converted, and then deleted, by models/series.
         {2, R"sql(
             -- Where the pieces of a series begin, and where they end without those in the journal.
             ALTER TABLE series ADD COLUMN start_ms INTEGER NOT NULL DEFAULT 0;

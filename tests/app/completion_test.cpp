@@ -62,7 +62,7 @@ private slots:
         }
         QCOMPARE(offered(u"samsa replay --to-or"_s), QStringList{u"--to-original"_s});
         QCOMPARE(offered(u"samsa help first"_s), QStringList{u"first-steps"_s});
-        QCOMPARE(offered(u"samsa help manual sql trace"_s), QStringList{u"trace-an-id"_s});
+        QCOMPARE(offered(u"samsa help manual send generate"_s), QStringList{u"generate-test-data"_s});
         QCOMPARE(offered(u"samsa mcp --al"_s), QStringList{u"--allow-changes"_s});
     }
 

@@ -87,7 +87,7 @@ key    meaning
     }
 
     void aCommandKeepsItsHelpAndNamesThePage() {
-        for (const QString& name : {u"commands"_s, u"sql"_s, u"send"_s, u"state"_s, u"backups"_s}) {
+        for (const QString& name : {u"commands"_s, u"send"_s, u"backups"_s}) {
             const QString text = help(name);
             QVERIFY2(text.contains(name == u"commands" ? u"samsa topic VERB"_s : u"Usage: samsa "_s), qPrintable(text));
             QVERIFY2(text.endsWith(u"samsa help manual %1\n"_s.arg(name)), qPrintable(text));
@@ -99,7 +99,7 @@ key    meaning
     void aTypoGetsAHint() {
         QVERIFY(help(u"frist-steps"_s, 2).contains(u"did you mean 'samsa help first-steps'?"));
         QVERIFY(help(u"topci"_s, 2).contains(u"did you mean 'samsa help topic'?"));
-        QVERIFY(help(u"manual sqll"_s, 2).contains(u"did you mean 'samsa help manual sql'?"));
+        QVERIFY(help(u"manual sendd"_s, 2).contains(u"did you mean 'samsa help manual send'?"));
         QVERIFY(help(u"settings topcs"_s, 2).contains(u"did you mean 'samsa help settings topics'?"));
     }
 };

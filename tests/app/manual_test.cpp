@@ -132,14 +132,14 @@ private slots:
 
     void backReturnsToWhereALinkWasFollowed() {
         auto& window = *m_rig->window;
-        window.go(ui::manual::placeOf({u"operate"_s}));
+        window.go(ui::manual::placeOf({u"limits"_s}));
         QTRY_VERIFY(view()->verticalScrollBar()->maximum() > 2000);
         view()->verticalScrollBar()->setValue(1500);
         const auto target = targetFor(u"trace"_s);
         emit view() -> anchorClicked(QUrl(u"%1.md#%2"_s.arg(target.page, target.section)));
         QTRY_COMPARE(view()->anchorInView(), target.section);
         m_rig->run("go.back");
-        QTRY_VERIFY(view()->toPlainText().startsWith(m_manual.page(u"operate"_s)->title));
+        QTRY_VERIFY(view()->toPlainText().startsWith(m_manual.page(u"limits"_s)->title));
         QVERIFY(std::abs(view()->verticalScrollBar()->value() - 1500) < view()->height());
     }
 

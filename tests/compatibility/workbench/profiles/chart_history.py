@@ -28,7 +28,7 @@ def take_number(data: BytesIO) -> int:
 
 
 def pieces_of(chunk: bytes) -> Iterator[Piece]:
-    """Decodes a chunk as docs/files.md describes it."""
+    """Decodes a chunk as docs/developers/formats.md describes it."""
     data, end, duration = BytesIO(chunk), 0, 0
     while head := data.read(1):
         start = end + (take_number(data) if head[0] & HAS_DISTANCE else 0)
