@@ -35,23 +35,14 @@ private:
     static Effect dependsOnLibrary() { return {Outcome::Unknown, Text::tr("may fail, depending on their library")}; }
 
     [[nodiscard]] Effect effectOfReading(TypeRef reader, TypeRef writer) const final {
-        return worse(effectOfLogicalType(reader, writer), effectOfUnderlyingType(reader, writer));
+        Effect logical = UnionComparer::effectOfReading(reader, writer);
+        // The specification refuses another precision, but most libraries do not.
+        if (logical.outcome == Outcome::Reads && reader->precision != writer->precision)
+            logical = dependsOnLibrary();
+        return worse(logical, effectOfUnderlyingType(reader, writer));
     }
 
-    /// Avro's libraries resolve the underlying types, and then apply the reader's logical type.
-    [[nodiscard]] Effect effectOfLogicalType(TypeRef reader, TypeRef writer) const {
-        if (reader->logicalType.isEmpty() && !writer->logicalType.isEmpty())
-            return {Outcome::Loses, Text::tr("get a plain %1").arg(reader->name)};
-        if (!reader->logicalType.isEmpty() && writer->logicalType.isEmpty())
-            return {Outcome::Unknown, Text::tr("take any value for %1").arg(typeName(reader))};
-        if (reader->logicalType != writer->logicalType || reader->scale != writer->scale)
-            return {Outcome::Misreads, Text::tr("mistake it for %1").arg(typeName(reader))};
-        if (reader->precision != writer->precision) // The specification refuses this, but most libraries do not.
-            return dependsOnLibrary();
-        return UnionComparer::effectOfReading(reader, writer);
-    }
-
-    [[nodiscard]] Effect effectOfUnderlyingType(TypeRef reader, TypeRef writer) const {
+    static Effect effectOfUnderlyingType(TypeRef reader, TypeRef writer) {
         // The specification ignores namespaces, but Apache's Python library and generated Java classes do not.
         if (reader->kind != TypeKind::Scalar && reader->name != writer->name && !reader->aliases.contains(writer->name))
             return dependsOnLibrary();
@@ -61,7 +52,7 @@ private:
                                (reader->name == u"double" && writer->name == u"long");
         if (isRounded)
             return {Outcome::Loses, Text::tr("round large numbers")};
-        return UnionComparer::effectOfReading(reader, writer);
+        return unaffected();
     }
 
     void compareInside(TypeRef before, TypeRef after, const ComparedPlace& place) final {

@@ -1,10 +1,39 @@
 #include "models/registry/schema_comparer.h"
 
+#include "models/serdes/connect_types.h"
+
 #include <QSet>
 
 namespace models::registry {
 
 using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Avro's name for a logical type, so that types whose numbers mean the same compare equal.
+QString avroNameOf(const QString& logicalType) {
+    using Shape = serdes::ConnectType::Shape;
+    const auto* known = serdes::findConnectType(logicalType.toStdString());
+    if (known == nullptr)
+        return logicalType;
+    const QString unit = known->digits == 3 ? u"millis"_s : known->digits == 6 ? u"micros"_s : u"nanos"_s;
+    switch (known->shape) {
+    case Shape::Date:
+        return u"date"_s;
+    case Shape::TimeOfDay:
+        return u"time-%1"_s.arg(unit);
+    case Shape::Instant:
+    case Shape::Local: // Debezium writes the same number for both.
+        return u"timestamp-%1"_s.arg(unit);
+    case Shape::Decimal:
+        return u"decimal"_s;
+    case Shape::VariableDecimal:
+        break;
+    }
+    return logicalType;
+}
+
+} // namespace
 
 ComparedPlace ComparedPlace::field(const QString& name) const {
     return {path.isEmpty() ? name : QString(path + u'.' + name), concernsOld, concernsNew, isUncertain};
@@ -90,7 +119,14 @@ QList<FieldChange> SchemaComparer::setAside(const std::function<void()>& compare
     return aside;
 }
 
-Effect UnionComparer::effectOfReading(TypeRef, TypeRef) const {
+Effect UnionComparer::effectOfReading(TypeRef reader, TypeRef writer) const {
+    // Readers resolve the underlying types, and then apply their own logical type.
+    if (reader->logicalType.isEmpty() && !writer->logicalType.isEmpty())
+        return {Outcome::Loses, Text::tr("get a plain %1").arg(reader->name)};
+    if (!reader->logicalType.isEmpty() && writer->logicalType.isEmpty())
+        return {Outcome::Unknown, Text::tr("take any value for %1").arg(typeName(reader))};
+    if (avroNameOf(reader->logicalType) != avroNameOf(writer->logicalType) || reader->scale != writer->scale)
+        return {Outcome::Misreads, Text::tr("mistake it for %1").arg(typeName(reader))};
     return {Outcome::Reads, Text::tr("read it")};
 }
 

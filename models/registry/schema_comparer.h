@@ -75,7 +75,7 @@ class UnionComparer : public SchemaComparer {
 protected:
     /// How well `reader` suits `writer`: 0 if it cannot read it, and otherwise higher is better.
     [[nodiscard]] virtual int suitability(TypeRef reader, TypeRef writer) const = 0;
-    /// The effect of reading one type as another that suits it.
+    /// The effect of reading one type as another that suits it. This version compares their logical types.
     [[nodiscard]] virtual Effect effectOfReading(TypeRef reader, TypeRef writer) const;
     void compareAlternatives(TypeRef before, TypeRef after, const ComparedPlace& place);
 

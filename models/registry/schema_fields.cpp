@@ -36,6 +36,8 @@ QString nestedTypeName(TypeRef type, int depth) {
     }
     if (type->logicalType == u"decimal")
         return u"decimal(%1,%2)"_s.arg(type->precision).arg(type->scale);
+    if (type->scale != 0)
+        return Text::tr("%1 with scale %2").arg(type->logicalType).arg(type->scale);
     if (!type->logicalType.isEmpty())
         return type->logicalType;
     return type->kind == TypeKind::Fixed ? u"%1(%2)"_s.arg(type->name).arg(type->size) : type->name;

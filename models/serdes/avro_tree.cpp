@@ -1,4 +1,5 @@
 // The tree of an Avro schema.
+#include "models/serdes/connect_tree.h"
 #include "models/serdes/json_value.h"
 #include "models/serdes/schema_tree.h"
 #include "models/serdes/text.h"
@@ -117,6 +118,8 @@ private:
         if (type.logicalType == u"decimal") {
             type.precision = textAt(json, "precision").toInt();
             type.scale = textAt(json, "scale").toInt();
+        } else if (type.logicalType.isEmpty()) {
+            noteConnectType(type, json.find("connect.name"), json.find("connect.parameters"));
         }
         return type;
     }

@@ -1,6 +1,6 @@
 #pragma once
-// Inside models/serdes: the logical types of Kafka Connect and Debezium. Every converter names them in its own way, and
-// every decoder looks them up here.
+// The logical types of Kafka Connect and Debezium. Every converter names them in its own way. Decoders and the
+// comparison of schemas look them up here.
 
 #include <algorithm>
 #include <array>

@@ -1,5 +1,6 @@
 // The tree of a JSON Schema. Each subschema becomes a Union of the types that it allows. One whose keywords cannot be
 // expressed like that is marked as opaque.
+#include "models/serdes/connect_tree.h"
 #include "models/serdes/json_value.h"
 #include "models/serdes/schema_tree.h"
 #include "models/serdes/text.h"
@@ -134,7 +135,8 @@ public:
         return {at, document->first};
     }
 
-    /// A text that is equal for subschemas with the same constraints, including all that they refer to.
+    /// A text that is equal for subschemas with the same constraints and logical types, including all that they refer
+    /// to.
     [[nodiscard]] QByteArray fingerprint(const Subschema& schema) const {
         QCryptographicHash hash(QCryptographicHash::Sha256);
         QList<Subschema> all{schema};
@@ -195,6 +197,10 @@ private:
                              (values.contains(keyword) ? jsonTextOf(member) : canonical(schema.child(member), all)));
             }
         }
+        TreeType logical;
+        noteConnectType(logical, schema.json->find("title"), schema.json->find("connect.parameters"));
+        if (!logical.logicalType.isEmpty())
+            parts.append(u"%1:%2"_s.arg(logical.logicalType).arg(logical.scale));
         parts.sort();
         return u'{' + parts.join(u',') + u'}';
     }
@@ -364,6 +370,7 @@ private:
         TreeType branch{.name = name, .reference = parts.first().document};
         if (name == u"object" || name == u"array")
             branch.kind = name == u"object" ? Kind::Record : Kind::Array;
+        noteConnectType(branch, keywordOf(parts, u"title"_s).json, keywordOf(parts, u"connect.parameters"_s).json);
         for (const auto& keyword : kLimits.value(familyOf(name))) {
             const auto* limit = keywordOf(parts, keyword).json;
             const QString inclusive = keyword == u"exclusiveMinimum" ? u"minimum"_s : u"maximum"_s;

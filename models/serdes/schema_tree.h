@@ -47,11 +47,13 @@ struct TreeType {
     QList<int> branches = {};       ///< Of a Union. Every subschema of a JSON Schema is a Union of the types it allows.
     int items = -1;                 ///< Of an Array or a Map; of a JSON object, its additionalProperties.
 
+    // Avro and JSON Schema
+    QString logicalType = {};     ///< Avro's name, or else the full name of one of Connect's types.
+    int precision = 0, scale = 0; ///< Of a decimal.
+
     // Avro
     QStringList aliases = {}; ///< Full names.
-    QString logicalType = {};
-    int precision = 0, scale = 0; ///< Of a decimal.
-    int size = 0;                 ///< Of a Fixed.
+    int size = 0;             ///< Of a Fixed.
     QString defaultSymbol = {};
 
     // Protobuf
