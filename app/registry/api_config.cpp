@@ -11,8 +11,9 @@ namespace {
 constexpr std::string_view kLevels[] = {
     "NONE", "BACKWARD", "BACKWARD_TRANSITIVE", "FORWARD", "FORWARD_TRANSITIVE", "FULL", "FULL_TRANSITIVE"};
 /// What may be set for a subject beside its level.
-constexpr const char* kSettings[] = {"alias",           "normalize",        "validateFields", "compatibilityGroup",
-                                     "defaultMetadata", "overrideMetadata", "defaultRuleSet", "overrideRuleSet"};
+constexpr const char* kSettings[] = {
+    "alias",           "normalize",        "validateFields", "compatibilityGroup", "compatibilityPolicy",
+    "defaultMetadata", "overrideMetadata", "defaultRuleSet", "overrideRuleSet"};
 constexpr std::string_view kModes[] = {"READWRITE", "READONLY", "READONLY_OVERRIDE", "IMPORT"};
 
 } // namespace

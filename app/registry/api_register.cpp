@@ -228,16 +228,21 @@ std::vector<std::string> Api::incompatible(const std::string& subject, const Pos
     }
     const Schema& schema = *wanted.schema;
     const std::string level = levelOf(subject);
+    const Json policy = settingOf(subject, "compatibilityPolicy");
+    const bool isLenient = policy.is_string() && toUpper(policy.get<std::string>()) == "LENIENT";
+    const auto cannotRead = [isLenient](const Schema& reader, const Schema& writer) {
+        return isLenient ? reader.cannotReadLeniently(writer) : reader.cannotRead(writer);
+    };
     std::vector<std::string> reasons;
     const bool backward = level.starts_with("BACKWARD") || level.starts_with("FULL");
     const bool forward = level.starts_with("FORWARD") || level.starts_with("FULL");
     const bool transitive = level.ends_with("_TRANSITIVE");
     for (auto it = versions.rbegin(); it != versions.rend() && (backward || forward); ++it) {
         if (const auto earlier = parsed(subject, **it)) {
-            for (const auto& why : backward ? schema.cannotRead(*earlier) : std::vector<std::string>())
+            for (const auto& why : backward ? cannotRead(schema, *earlier) : std::vector<std::string>())
                 reasons.push_back(
                     fmt::format("The new schema cannot read data of version {}: {}", (*it)->version, why));
-            for (const auto& why : forward ? earlier->cannotRead(schema) : std::vector<std::string>())
+            for (const auto& why : forward ? cannotRead(*earlier, schema) : std::vector<std::string>())
                 reasons.push_back(
                     fmt::format("Version {} cannot read data of the new schema: {}", (*it)->version, why));
         }

@@ -79,6 +79,9 @@ std::size_t distinctBranches(const SchemaPart& choice) {
 /// In all functions, `r` is the reader's schema and `w` the writer's.
 class JsonComparison {
 public:
+    explicit JsonComparison(JsonPolicy policy)
+        : m_isLenient(policy == JsonPolicy::Lenient) {}
+
     bool allows(const SchemaPart& r, const SchemaPart& w, const Report& report) {
         // A pair that is met again while it is being compared is assumed to fit, which ends the recursion.
         const auto [entry, isNew] = m_known.try_emplace({r.json, r.kind, w.json, w.kind, w.onlyType});
@@ -217,7 +220,8 @@ private:
             if (!r.properties.contains(name))
                 all = allowsRemovedProperty(name, schema, r, report.atProperty(name)) && all;
         if ((*r.rest.json == false || w.rest.parts().empty()) && !allows(r.rest, w.rest, {}))
-            return report.refuse("additional properties are no longer allowed, or are more restricted");
+            return m_isLenient ? all
+                               : report.refuse("additional properties are no longer allowed, or are more restricted");
         return allows(r.rest, w.rest, report.at(".*")) && all;
     }
 
@@ -232,7 +236,7 @@ private:
         if (const auto patterns = w.patternsFor(name); !patterns.empty())
             return std::ranges::all_of(patterns, [&](const SchemaPart& each) { return allows(schema, each, {}); }) ||
                    report.refuse("the property is new and allows less than patternProperties did");
-        if (isClosedByPatterns(w) || allows(schema, w.rest, {}))
+        if (isClosedByPatterns(w) || (m_isLenient && w.rest.parts().empty()) || allows(schema, w.rest, {}))
             return true;
         return report.refuse(w.rest.parts().empty()
                                  ? "the property is new, and existing data may contain anything under this name, "
@@ -292,16 +296,18 @@ private:
         bool fits = true;
         bool explained = false; ///< its reasons were reported
     };
+    const bool m_isLenient;
     std::map<std::tuple<const Json*, Kind, const Json*, Kind, std::string>, Verdict> m_known;
     int m_depth = 0;
 };
 
 } // namespace
 
-std::vector<std::string> compareJsonSchemas(const JsonDocuments& reader, const JsonDocuments& writer) {
+std::vector<std::string> compareJsonSchemas(const JsonDocuments& reader, const JsonDocuments& writer,
+                                            JsonPolicy policy) {
     std::vector<std::string> reasons;
-    const bool fits = JsonComparison().allows({&reader, &reader.root, &reader.root},
-                                              {&writer, &writer.root, &writer.root}, {&reasons});
+    const bool fits = JsonComparison(policy).allows({&reader, &reader.root, &reader.root},
+                                                    {&writer, &writer.root, &writer.root}, {&reasons});
     if (fits)
         return {};
     if (reasons.empty())

@@ -7,7 +7,11 @@
 
 namespace app::registry {
 
+/// Confluent's compatibilityPolicy. Lenient assumes that data has only the properties that its schema declares.
+enum class JsonPolicy { Strict, Lenient };
+
 /// Returns why `reader` rejects data that `writer` allows, in one sentence per reason. Empty: it does not.
-std::vector<std::string> compareJsonSchemas(const JsonDocuments& reader, const JsonDocuments& writer);
+std::vector<std::string> compareJsonSchemas(const JsonDocuments& reader, const JsonDocuments& writer,
+                                            JsonPolicy policy);
 
 } // namespace app::registry

@@ -29,13 +29,20 @@ public:
         return nlohmann::json::parse(m_text, nullptr, false).dump(); // this kind of JSON sorts its keys
     }
     [[nodiscard]] std::vector<std::string> cannotRead(const Schema& writer) const override {
-        const auto* other = dynamic_cast<const JsonSchema*>(&writer);
-        if (other == nullptr)
-            return {"the earlier schema is not JSON Schema"};
-        return compareJsonSchemas(m_documents, other->m_documents);
+        return compare(writer, JsonPolicy::Strict);
+    }
+    [[nodiscard]] std::vector<std::string> cannotReadLeniently(const Schema& writer) const override {
+        return compare(writer, JsonPolicy::Lenient);
     }
 
 private:
+    [[nodiscard]] std::vector<std::string> compare(const Schema& writer, JsonPolicy policy) const {
+        const auto* other = dynamic_cast<const JsonSchema*>(&writer);
+        if (other == nullptr)
+            return {"the earlier schema is not JSON Schema"};
+        return compareJsonSchemas(m_documents, other->m_documents, policy);
+    }
+
     const JsonDocuments m_documents;
 };
 

@@ -29,6 +29,10 @@ public:
     [[nodiscard]] virtual std::string normalized() const = 0;
     /// Why a reader with this schema cannot read what was written with `writer`, a sentence each. Empty: it can.
     [[nodiscard]] virtual std::vector<std::string> cannotRead(const Schema& writer) const = 0;
+    /// The same under compatibilityPolicy=LENIENT, which matters only to JSON Schema.
+    [[nodiscard]] virtual std::vector<std::string> cannotReadLeniently(const Schema& writer) const {
+        return cannotRead(writer);
+    }
     /// "serialized": Protobuf's descriptor in base64, for clients that have no parser. Any other name: text().
     [[nodiscard]] virtual std::string formatted(std::string_view format) const {
         (void)format;

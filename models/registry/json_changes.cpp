@@ -230,8 +230,8 @@ private:
             advice.append(Text::tr("Leave %1 out of “required”, because older messages lack it.").arg(field.name));
         if (clash.outcome != Outcome::Reads)
             advice.append(Text::tr("The earlier version allows other properties, so its messages may hold anything "
-                                   "under a new name. Registries therefore accept a new property only if the "
-                                   "compatibility is Forward or None."));
+                                   "under a new name. A registry accepts the new property if the compatibility "
+                                   "is Forward or None, or if its compatibilityPolicy is LENIENT."));
         add(place, {kind, {}, fieldSummary(field, after), lacking, declaring, advice.join(u' ')});
     }
 };

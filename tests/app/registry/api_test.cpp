@@ -247,6 +247,21 @@ private slots:
         QCOMPARE(add("orders", body(avroRecord("Order", kCityAndZip), major("1"))), -409);
     }
 
+    void theLenientPolicyAcceptsAnOptionalProperty() {
+        const auto order = [](const std::string& keywords) {
+            return body(json("{`type`:`object`," + keywords + "}"), "{`schemaType`:`JSON`}");
+        };
+        const std::string noted = "`properties`:{`id`:{`type`:`integer`},`note`:{`type`:`string`}}";
+        QCOMPARE(add("orders", order("`properties`:{`id`:{`type`:`integer`}}")), 1);
+        QCOMPARE(add("orders", order(noted)), -409);
+        const Json lenient = json("{`compatibilityPolicy`:`LENIENT`}");
+        QVERIFY(call("PUT", "/config/orders", lenient) == lenient);
+        QCOMPARE(add("orders", order(noted + ",`required`:[`note`]")), -409);
+        QCOMPARE(add("orders", order("`properties`:{`id`:{`type`:`string`}}")), -409);
+        QCOMPARE(add("orders", order(noted)), 2);
+        QCOMPARE(add("orders", order(noted + ",`additionalProperties`:false")), 3);
+    }
+
     void anAliasStandsForItsSubject() {
         QCOMPARE(add("payments", body(avroRecord("Payment"))), 1);
         QCOMPARE(add(":.staging:orders", body(avroRecord("Order"))), 1);

@@ -70,6 +70,34 @@ private slots:
         row("unit", field("{`type`:`long`,`logicalType`:`timestamp-millis`}"),
             field("{`type`:`long`,`logicalType`:`timestamp-micros`}"),
             "changed f|#mistake it for timestamp-millis|#mistake it for timestamp-micros");
+        const QByteArray millis = "`io.debezium.time.Timestamp`", micros = "`io.debezium.time.MicroTimestamp`";
+        const char* otherUnit =
+            "changed f|#mistake it for io.debezium.time.Timestamp|#mistake it for io.debezium.time.MicroTimestamp";
+        const auto connectLong = [&](const QByteArray& name) {
+            return field("{`type`:`long`,`connect.name`:" + name + "}");
+        };
+        row("Debezium's unit", connectLong(millis), connectLong(micros), otherUnit);
+        row("Debezium's unit under Connect's name", connectLong(millis),
+            connectLong("`org.apache.kafka.connect.data.Timestamp`,`logicalType`:`timestamp-millis`"),
+            "changed f|read it|read it");
+        const auto titled = [](const QByteArray& title) -> QByteArray {
+            return "`properties`:{`f`:{`oneOf`:[{`type`:`null`},{`type`:`integer`,`title`:" + title + "}]}}";
+        };
+        row("Debezium's unit in JSON", json(titled(millis)), json(titled(micros)), otherUnit);
+        const QByteArray opaque = "`not`:{`required`:[`g`]},";
+        row("Debezium's unit beside not", json(opaque + titled(millis)), json(opaque + titled(micros)),
+            "changed |?may fail; Samsa cannot tell|?may fail; Samsa cannot tell\n"
+            "changed f|?may fail; Samsa cannot tell|?may fail; Samsa cannot tell");
+        const auto decimal = [](const QByteArray& scale) -> QByteArray {
+            return "`org.apache.kafka.connect.data.Decimal`,`connect.parameters`:{`scale`:`" + scale + "`}}";
+        };
+        const char* otherScale = "changed f|#mistake it for org.apache.kafka.connect.data.Decimal with scale 2"
+                                 "|#mistake it for org.apache.kafka.connect.data.Decimal with scale 4";
+        const QByteArray inAvro = "{`type`:`bytes`,`connect.name`:",
+                         inJson = "`properties`:{`f`:{`type`:`string`,`title`:";
+        row("Connect's scale", field(inAvro + decimal("2")), field(inAvro + decimal("4")), otherScale);
+        row("Connect's scale in JSON", json(inJson + decimal("2") + "}"), json(inJson + decimal("4") + "}"),
+            otherScale);
         const QByteArray next = "{`name`:`next`,`type`:{`type`:`array`,`items`:`Order`}}";
         row("recursion", avro(next), avro(next + ",{`name`:`n`,`type`:`int`,`default`:1}"),
             "added n|ignore it|get its default, 1");
@@ -154,6 +182,13 @@ private slots:
         QFETCH(SchemaDraft, before);
         QFETCH(SchemaDraft, after);
         QTEST(told(compareVersions(*treeOf(before), *treeOf(after))), "expected");
+    }
+
+    void theAdviceForANewPropertyNamesTheLenientPolicy() {
+        const auto found =
+            compareVersions(*treeOf(json("`title`:`x`")), *treeOf(json("`properties`:{`a`:{`type`:`string`}}")));
+        QCOMPARE(found.changes.size(), 1);
+        QVERIFY(found.changes.first().advice.contains(u"compatibilityPolicy is LENIENT"_s));
     }
 
     void aChangedReferenceIsFollowed() {
