@@ -110,6 +110,18 @@ private slots:
         });
     }
 
+    void aResultOffersOnlyTheButtonsThatApply() {
+        Rig::attempt([](Rig& rig) {
+            const auto offers = [&rig](const QString& button) { return !rig.all<QWidget>(button).isEmpty(); };
+            openPage(rig);
+            UNTIL(rig.text().contains(u"Query your topics"));
+            REQUIRE(!offers(u"Export…"_s) && !offers(u"Chart"_s) && !offers(u"Send all again…"_s));
+            run(rig, u"SELECT sum(total) FROM orders"_s);
+            UNTIL(offers(u"Export…"_s));
+            REQUIRE(!offers(u"Send all again…"_s));
+        });
+    }
+
     void aColumnThatIsPastedIntoAParameterIsAList() {
         Rig::attempt([](Rig& rig) {
             openPage(rig);

@@ -86,12 +86,10 @@ SqlPage::SqlPage(shell::PageContext& context, const models::session::ClusterSess
                                 .arg(models::format::count(progress.messages),
                                      models::format::count(progress.offsets - progress.offsetsDone)));
     });
-    m_rows->clear()->showEmpty(
-        tr("Ask your topics with SQL"),
-        tr("Each topic is a table with partition, offset, timestamp, key, value, headers and its "
-           "top-level fields. latest('topic') has the newest value of each key. Press %1 to run.")
-            .arg(QKeySequence(Qt::CTRL | Qt::Key_Enter).toString(QKeySequence::NativeText)),
-        m_actions[u"examples"_s], u"columns"_s);
+    m_rows->clear()->showEmpty(tr("Query your topics"),
+                               tr("Each topic is a table. Press %1 to run.")
+                                   .arg(QKeySequence(Qt::CTRL | Qt::Key_Enter).toString(QKeySequence::NativeText)),
+                               m_actions[u"examples"_s], u"columns"_s);
     showTopics();
     inspect();
 }
@@ -117,8 +115,11 @@ void SqlPage::makePanels() {
     m_split->setStretchFactor(1, 1);
     connect(m_split, &QSplitter::splitterMoved, this, [this] { m_splitMoved = true; });
     widgets::pageLayout(this)->addWidget(m_split);
-    for (const auto& id : {u"chart"_s, u"replay"_s, u"export"_s})
-        m_rows->head()->addWidget((new widgets::Button(m_actions[id], theme::ButtonKind::Quiet, m_rows))->small());
+    for (const auto& id : {u"chart"_s, u"replay"_s, u"export"_s}) {
+        auto* button = (new widgets::Button(m_actions[id], theme::ButtonKind::Quiet, m_rows))->small();
+        connect(m_actions[id], &QAction::enabledChanged, button, &QWidget::setVisible);
+        m_rows->head()->addWidget(button);
+    }
     m_rows->setRowActions({m_actions[u"open"_s], m_actions[u"replaySelected"_s]});
 }
 
@@ -219,8 +220,6 @@ void SqlPage::addCommands() {
             m_rows->table()->clearSelection();
     });
     m_actions[u"tree"_s]->setCheckable(true);
-    add(u"trace"_s, tr("Trace an ID"), tr("Search all topics for one ID"),
-        [this] { context().go({m_place.cluster, u"trace"_s, {}, {}}); });
     add(u"chart"_s, tr("Chart"), tr("Draw the numbers of the rows as bars"),
         [this] { m_rows->setChartWanted(m_actions[u"chart"_s]->isChecked()); });
     m_actions[u"chart"_s]->setCheckable(true);
@@ -260,7 +259,7 @@ void SqlPage::replayRows(bool selectedOnly) {
     const auto selection = m_rows->messages(selectedOnly);
     if (!selection)
         return context().notify(
-            {tr("Each row must be a message of the same topic. If the query reads several, it needs the column topic."),
+            {tr("All rows must be messages of one topic. If the query reads several, select the column topic too."),
              theme::Tone::Warn});
     context().goInNewTab(
         {m_place.cluster, u"copy"_s, selection->topic, {{u"selection"_s, m_selections->put(*selection)}}});
@@ -297,15 +296,15 @@ shell::Location SqlPage::location() const {
 
 shell::PageHeader SqlPage::header() const {
     shell::PageHeader header{.title = tr("SQL"), .primary = m_actions[u"run"_s]};
-    for (const auto& id : {u"tree"_s, u"trace"_s, u"examples"_s, u"history"_s})
+    for (const auto& id : {u"tree"_s, u"examples"_s, u"history"_s})
         header.quiet.append(m_actions[id]);
-    header.actions = header.quiet + QList{m_actions[u"stop"_s], m_actions[u"run"_s]};
+    header.actions = header.quiet + QList{m_actions[u"run"_s]};
     return header;
 }
 
 QStringList SqlPage::status() const {
     const QStringList selection = m_rows->selectionText();
-    return !selection.isEmpty() || m_took.isEmpty() ? selection : QStringList{m_took, tr("Only committed messages")};
+    return !selection.isEmpty() || m_took.isEmpty() ? selection : QStringList{m_took, tr("Read committed")};
 }
 
 QWidget* SqlPage::firstFocus() {

@@ -78,7 +78,10 @@ void addField(QTreeWidgetItem* parent, const Field& field, const messages::Maske
     item->setData(0, SqlRole, field.sql);
     item->setData(0, TypeRole, type);
     item->setData(0, Qt::AccessibleDescriptionRole, type);
-    item->setToolTip(0, Qt::convertFromPlainText(field.sql.isEmpty() ? name : models::serdes::safeText(field.sql)));
+    const QString tip = field.sql.isEmpty()
+                            ? name
+                            : TableTree::tr("Double-click to insert %1").arg(models::serdes::safeText(field.sql));
+    item->setToolTip(0, Qt::convertFromPlainText(tip));
     const bool hasElements = field.type == ColumnType::List && field.children.size() == 1;
     if (hasElements)
         path.append(u"0"_s);
@@ -168,22 +171,19 @@ TableTree::TableTree(MakeQuery makeQuery, const models::masking::ClusterMasks* m
     m_tree->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_hint = new widgets::PlainLabel({}, this, theme::Face::Small, theme::Ink::Secondary);
     m_hint->setWordWrap(true);
+    m_hint->setContentsMargins(kTreeInset, 0, kTreeInset, 0);
     m_filterNote = new widgets::PlainLabel({}, this, theme::Face::Small, theme::Ink::Secondary);
     m_filterNote->setWordWrap(true);
     m_filterNote->setContentsMargins(kTreeInset, 0, kTreeInset, 0);
-    const auto addInset = [this](QWidget* widget) {
-        auto* line = new QHBoxLayout;
-        line->setContentsMargins(kTreeInset, kTreeInset / 2, kTreeInset, kTreeInset / 2);
-        line->addWidget(widget);
-        body()->addLayout(line);
-    };
+    auto* filterLine = new QHBoxLayout;
+    filterLine->setContentsMargins(kTreeInset, kTreeInset / 2, kTreeInset, kTreeInset / 2);
+    filterLine->addWidget(filter);
     setMinimumWidth(theme::scaled(this, kTreeWidthLeast));
     body()->setSpacing(kTreeInset / 2);
-    addInset(filter);
+    body()->addLayout(filterLine);
     body()->addWidget(m_filterNote);
     fill(m_tree);
-    body()->addWidget(widgets::hairline(this));
-    addInset(m_hint);
+    body()->addWidget(m_hint);
 
     connect(filter, &widgets::SearchField::searched, this, &TableTree::applyFilter);
     connect(filter, &widgets::SearchField::leftDown, m_tree, qOverload<>(&QWidget::setFocus));
@@ -392,7 +392,8 @@ void TableTree::explain() {
     m_hint->setInk(hasFailed ? theme::Ink::Bad : theme::Ink::Secondary);
     m_hint->setText(hasFailed  ? shell::whatFailed(sample->error())
                     : isInList ? tr("This field is inside a list. Read the list with json_each().")
-                               : tr("Types come from a sample. Double-click to insert a name."));
+                               : QString());
+    m_hint->setVisible(hasFailed || isInList);
     m_filterNote->setText(filterNote());
     m_filterNote->setVisible(!m_filterNote->text().isEmpty());
 }
