@@ -27,23 +27,18 @@ QString namedPartitions(const QList<int>& partitions) {
 
 QString hashingText(const sending::PartitionerChoice& choice) {
     const auto& detection = choice.detection;
-    if (detection.partitionCount == 1)
-        return Text::tr("The topic has only one partition.");
-    const QString name = client::nameOf(*choice.partitioner), keys = format::count(detection.keys);
-    if (detection.partitioner == choice.partitioner)
-        return Text::tr("Samsa hashes the key with %1, like this topic\u2019s producers. It checked %2 of their keys.")
-            .arg(name, keys);
+    if (detection.partitionCount == 1 || detection.partitioner == choice.partitioner)
+        return {};
+    const QString name = client::nameOf(*choice.partitioner);
     if (detection.partitioner)
         return Text::tr("Samsa hashes the key with %1, but this topic\u2019s producers use %2.")
             .arg(name, client::nameOf(*detection.partitioner));
     if (choice.isGiven)
-        return Text::tr("Samsa hashes the key with %1, as you have chosen.").arg(name);
+        return {};
     if (sending::isCustom(detection))
-        return Text::tr("Samsa hashes the key with %1. No known partitioner explains the %2 keys that it checked.")
-            .arg(name, keys);
-    return Text::tr("Samsa hashes the key with %1, like Java\u2019s producer. It has seen too few keys to tell what "
-                    "this topic\u2019s producers use.")
-        .arg(name);
+        return Text::tr("Samsa hashes the key with %1, but no known partitioner explains this topic\u2019s keys.")
+            .arg(name);
+    return Text::tr("Samsa assumes %1, like Java\u2019s producer.").arg(name);
 }
 
 class RouteFinder {
@@ -61,8 +56,9 @@ public:
         route.headline = headline(route.partitions);
         route.method = method(route.partitions);
         if (m_draft.count > 1 && m_next.isKeyGenerated && m_draft.partition < 0)
-            route.method =
-                Text::tr("This is the first of %1 messages.").arg(format::count(m_draft.count)) + u' ' + route.method;
+            route.method = QString(Text::tr("This is the first of %1 messages.").arg(format::count(m_draft.count)) +
+                                   u' ' + route.method)
+                               .trimmed();
         if (!route.partitions.isEmpty()) {
             const bool ignoresDeleted = m_followsKey || m_topic.isCompacted();
             route.otherPartitions = ignoresDeleted ? partitionsWithValue() : m_past.history.valueCounts.keys();
@@ -111,17 +107,15 @@ private:
     }
 
     [[nodiscard]] QString method(const QList<int>& partitions) const {
-        if (m_draft.partition >= 0)
-            return Text::tr("This partition is chosen, so Samsa does not hash the key.");
-        if (m_next.keyState == NextMessage::KeyState::Null)
-            return Text::tr("Without a key, the producer chooses the partition.");
+        if (m_draft.partition >= 0 || m_next.keyState == NextMessage::KeyState::Null)
+            return {};
         if (m_next.keyState == NextMessage::KeyState::FollowsClock)
             return Text::tr("The key depends on the time of sending.");
         if (!m_next.hasKey())
             return Text::tr("The partition depends on the key.");
         if (m_followsKey && (!m_past.isComplete() || !m_past.history.places.isEmpty()))
             return Text::tr("A tombstone goes to each partition in which its key has a value.");
-        return partitions.isEmpty() ? Text::tr("The producer chooses the partition.") : hashingText(m_partitioner);
+        return partitions.isEmpty() ? QString() : hashingText(m_partitioner);
     }
 
     [[nodiscard]] QString warningText(const Route& route) const {
@@ -138,9 +132,7 @@ private:
             return {};
         if (!m_past.isComplete())
             return Text::tr("Samsa has not read all of the topic, so the key may have values in another partition.");
-        if (m_past.valueCount == 0)
-            return Text::tr("The key has no earlier values.");
-        if (m_followsKey) // The tombstone's effect says what it reaches.
+        if (m_past.valueCount == 0 || m_followsKey) // A tombstone's effect says what it reaches.
             return {};
         if (m_topic.isCompacted() && m_past.history.places.isEmpty())
             return Text::tr("The key has been deleted. This message gives it a value again.");

@@ -10,7 +10,7 @@ struct Route {
     QList<int> partitions = {};      ///< It is empty if the producer takes any, or if they are not known yet.
     QList<int> otherPartitions = {}; ///< The message does not go to these, although they have values of its key.
     QString headline = {};           ///< "Partition 2"
-    QString method = {};             ///< How that was decided.
+    QString method = {};             ///< How that was decided. It is empty if nothing about that is surprising.
     QString earlierValues = {};      ///< "The key's 11 earlier values are there too."
     QString tombstoneEffect = {};    ///< What a tombstone would do, even if the draft has a value.
 };

@@ -51,6 +51,7 @@ void CardArrangement::addFold(SideCard* card) {
     auto* fold = new Fold(card->accessibleName(), m_foldBar);
     m_foldBar->layout()->addWidget(fold);
     m_folds.append({fold, card});
+    connect(card, &SideCard::hasContentChanged, this, &CardArrangement::showUnfoldedCards);
     connect(card, &SideCard::summaryChanged, fold, [fold](const QString& summary) { fold->setNote(summary); });
     connect(fold, &Fold::toggled, this, [this, fold](bool isOpen) {
         for (const auto& other : std::as_const(m_folds))
@@ -80,8 +81,10 @@ void CardArrangement::setNarrow(bool isNarrow) {
 }
 
 void CardArrangement::showUnfoldedCards() {
-    for (const auto& [fold, card] : std::as_const(m_folds))
-        card->setVisible(!m_isNarrow || fold->isOpen());
+    for (const auto& [fold, card] : std::as_const(m_folds)) {
+        fold->setVisible(card->hasContent());
+        card->setVisible(card->hasContent() && (!m_isNarrow || fold->isOpen()));
+    }
 }
 
 void CardArrangement::resizeEvent(QResizeEvent* event) {

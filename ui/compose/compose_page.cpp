@@ -370,17 +370,10 @@ void ComposePage::refreshState() {
 }
 
 QString ComposePage::originText() const {
-    const auto& draft = m_composer->draft();
-    const auto& origin = *draft.origin;
-    const QString from = tr("%1 on %2, partition %3, offset %4")
-                             .arg(origin.topic, m_services.session->name(), QString::number(origin.partition),
-                                  models::format::count(origin.offset));
-    if (origin.isDeadLetter)
-        return tr("From %1. It goes back without its failure headers; the dead letter stays.").arg(from);
-    const auto destination = m_composer->destination();
-    const bool keepsOriginal = destination && !destination->profile.mayBeCompacted();
-    return keepsOriginal ? tr("From %1. Sending creates a new message; the original stays.").arg(from)
-                         : tr("From %1.").arg(from);
+    const auto& origin = *m_composer->draft().origin;
+    const QString text = origin.isDeadLetter ? tr("From %1, partition %2, offset %3, without its failure headers.")
+                                             : tr("From %1, partition %2, offset %3.");
+    return text.arg(origin.topic, QString::number(origin.partition), models::format::count(origin.offset));
 }
 
 void ComposePage::refreshNote() {
@@ -397,15 +390,12 @@ void ComposePage::refreshNote() {
     bool canRetry = false;
     if (session.state() != SessionState::Connected) {
         warn(session.state() == SessionState::Idle && session.config().local
-                 ? tr("%1 is stopped. Your draft is kept, and you can send it once the cluster runs.")
-                       .arg(session.name())
+                 ? tr("%1 is stopped. Your draft is kept.").arg(session.name())
                  : tr("%1 is not connected. Your draft is kept.").arg(session.name()));
     } else if (draft.topic.isEmpty()) {
         warn(tr("Choose the topic to send to."), theme::Ink::Primary);
     } else if (isTopicMissing()) {
-        warn(tr("The topic %1 does not exist. Your draft is kept: create the topic, or choose another one.")
-                 .arg(draft.topic),
-             theme::Ink::Bad);
+        warn(tr("The topic %1 does not exist. Create it, or choose another.").arg(draft.topic), theme::Ink::Bad);
     } else if (const auto& error = m_composer->loadError()) {
         warn(shell::failureSentence(*error), theme::Ink::Bad);
         canRetry = true;
@@ -418,7 +408,7 @@ void ComposePage::refreshNote() {
     } else if (destination) {
         canRetry = destination->value.error || destination->key.error;
         if (canRetry)
-            warn(tr("The schema could not be loaded. Your draft is kept."));
+            warn(tr("The schema could not be loaded."));
     }
 
     if (draft.origin)
@@ -462,10 +452,7 @@ QStringList ComposePage::status() const {
         return {};
     if (!m_composer->storesContent())
         return {tr("Drafts of a production or masked cluster are not saved when you quit.")};
-    if (m_composer->savedMs() == 0)
-        return {tr("The draft stays when you quit.")};
-    return {tr("Draft saved at %1. It stays when you quit.")
-                .arg(models::format::clock(m_composer->savedMs(), false).left(5))};
+    return m_composer->savedMs() > 0 ? QStringList{tr("Draft saved")} : QStringList();
 }
 
 shell::Location ComposePage::location() const {

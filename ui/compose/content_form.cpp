@@ -179,15 +179,15 @@ void ContentForm::refreshCheck() {
 
 void ContentForm::refreshChanges() {
     const auto& changes = m_composer->check().changes;
-    const bool hasChanges = changes && m_composer->draft().value.format != PartFormat::Null;
+    const bool hasChanges = changes && !changes->isEmpty() && m_composer->draft().value.format != PartFormat::Null;
     m_changes->setVisible(hasChanges);
     if (!hasChanges)
         return m_changes->setText({});
     QStringList lines = changes->mid(0, kChangesShown);
     if (const auto more = static_cast<int>(changes->size() - lines.size()); more > 0)
         lines.append(tr("and %n more", nullptr, more));
-    m_changes->setInk(lines.isEmpty() || !m_composer->isChecked() ? theme::Ink::Secondary : theme::Ink::Primary);
-    m_changes->setText(lines.isEmpty() ? tr("No changes yet") : lines.join(u'\n'));
+    m_changes->setInk(m_composer->isChecked() ? theme::Ink::Primary : theme::Ink::Secondary);
+    m_changes->setText(lines.join(u'\n'));
 }
 
 } // namespace ui::compose

@@ -241,12 +241,8 @@ void DraftCard::refresh() {
 }
 
 void DraftCard::refreshFolds() {
-    const auto describe = [](Fold* fold, const QString& summary, const QString& contents) {
-        fold->setNote(summary.isEmpty() ? contents : summary,
-                      summary.isEmpty() ? theme::Ink::Secondary : theme::Ink::Primary);
-    };
-    describe(m_generatorFold, m_generator->summary(), tr("count, rate and placeholders"));
-    describe(m_optionsFold, m_options->summary(), tr("timestamp and partitioner"));
+    m_generatorFold->setNote(m_generator->summary(), theme::Ink::Primary);
+    m_optionsFold->setNote(m_options->summary(), theme::Ink::Primary);
 }
 
 } // namespace ui::compose

@@ -76,10 +76,9 @@ void KeyForm::refreshNote() {
     if (next.isKeyGenerated || !key.field.isEmpty())
         return show(tr("The next key is %1").arg(next.keyText));
     const auto& fields = next.value.fields;
-    const auto same = std::ranges::find(fields, next.keyText, [](const auto& field) { return field.cell.text; });
-    if (same != fields.end())
-        return show(tr("Matches %1 in the value").arg(same->name));
-    if (next.value.find(next.idField) != nullptr && !next.keyText.startsWith(u'{'))
+    const bool isInValue =
+        std::ranges::any_of(fields, [&next](const auto& field) { return field.cell.text == next.keyText; });
+    if (!isInValue && next.value.find(next.idField) != nullptr && !next.keyText.startsWith(u'{'))
         return show(tr("Differs from %1 in the value").arg(next.idField), theme::Ink::Warn);
     show({});
 }

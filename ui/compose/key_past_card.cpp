@@ -156,12 +156,8 @@ QString KeyPastCard::footText() const {
     }
     if (!past.messages.isEmpty() && past.history.messageCount > past.messages.size())
         sentences << tr("These are the newest %1.").arg(past.messages.size());
-    const auto destination = m_composer->destination();
-    if (past.valueCount > 0 && destination && destination->profile.isCompacted() &&
-        m_keyWatch->route().otherPartitions.isEmpty())
-        sentences << (isDeleting() ? tr("Compaction will remove these values.")
-                                   : tr("Compaction will keep only the newest value."));
-    sentences << tr("Read at %1.").arg(models::zone::at(m_keyWatch->readMs()).toString(u"HH:mm"));
+    if (past.valueCount > 0 && isDeleting() && m_keyWatch->route().otherPartitions.isEmpty())
+        sentences << tr("Compaction will remove these values.");
     return sentences.join(u' ');
 }
 
@@ -175,6 +171,9 @@ void KeyPastCard::refresh() {
     m_table->setEmptyText(emptyText());
     if (!values.rows.isEmpty() && !m_table->hasFocus() && m_table->currentKey() != kDraftRowKey)
         m_table->selectKey(kDraftRowKey);
+    setToolTip(past.state == KeyPast::State::Read
+                   ? tr("Read at %1").arg(models::zone::at(m_keyWatch->readMs()).toString(u"HH:mm"))
+                   : QString());
     m_foot->setText(footText());
     m_foot->setInk(past.isComplete() ? theme::Ink::Secondary : theme::Ink::Warn);
     m_foot->setVisible(!m_foot->text().isEmpty());

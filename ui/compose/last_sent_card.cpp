@@ -64,8 +64,8 @@ LastSentCard::LastSentCard(Composer* composer, Library* library, QWidget* parent
     })) {
     head()->addWidget((new widgets::Button(m_more, theme::ButtonKind::Quiet, this))->small());
     m_table = new FittedTable(tr("Last sent"), this);
-    m_table->setEmptyText(library->hasDatabase() ? tr("What you send is listed here.")
-                                                 : tr("Samsa's database could not be opened, so nothing is saved."));
+    if (!library->hasDatabase())
+        m_table->setEmptyText(tr("Samsa's database could not be opened, so nothing is saved."));
     m_table->setRowMenu([this](QMenu* menu, const QString& key) {
         const auto* sent = find(key);
         if (sent == nullptr)
@@ -132,6 +132,7 @@ void LastSentCard::refresh() {
     for (const auto& sent : m_library->history())
         table.rows.append(rowOf(sent));
     m_table->showTable(table, valueColumn, {u"partition"_s, u"offset"_s});
+    setHasContent(!table.rows.isEmpty() || !m_library->hasDatabase());
     refreshNote();
     emit summaryChanged(table.rows.isEmpty() ? QString() : table.rows.first().cells.first().text);
     refreshHeight();

@@ -36,7 +36,7 @@ std::optional<models::PlainRow> readerRowOf(models::session::ClusterSession* ses
     return models::PlainRow{group.id,
                             {{group.id},
                              models::stateCell(status.label, state),
-                             {models::qualifiedShort(models::format::count(lag.value), lag.certainty)}}};
+                             models::doubtedCell(lag, models::format::count(lag.value))}};
 }
 
 } // namespace
@@ -92,13 +92,9 @@ void ReadersCard::explainList(qsizetype count) {
     setToolTip(groups && !isComplete
                    ? shell::plainToolTip(tr("There may be more, because %1.").arg(groups->completeness.reason))
                    : QString());
-    if (m_topic.isEmpty())
-        m_table->setEmptyText({});
-    else if (!groups)
-        m_table->setEmptyText(tr("The cluster has not listed its groups yet."));
-    else
-        m_table->setEmptyText(isComplete ? tr("No group reads this topic.")
-                                         : tr("None is known, but there may be some."));
+    m_table->setEmptyText(groups ? tr("None is known, but there may be some.")
+                                 : tr("The cluster has not listed its groups yet."));
+    setHasContent(!m_topic.isEmpty() && (count > 0 || !isComplete));
 }
 
 } // namespace ui::compose

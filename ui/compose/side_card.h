@@ -3,6 +3,8 @@
 
 #include "ui/widgets/card.h"
 
+#include <utility>
+
 namespace ui::compose {
 
 class SideCard : public widgets::Card {
@@ -13,7 +15,11 @@ public:
         keepNoteInHead();
     }
 
+    /// A card that has nothing to say is left out, and so is its fold.
+    [[nodiscard]] bool hasContent() const { return m_hasContent; }
+
 signals:
+    void hasContentChanged();
     void summaryChanged(const QString& summary);
 
 protected:
@@ -22,6 +28,13 @@ protected:
         setNote(summary);
         emit summaryChanged(summary);
     }
+    void setHasContent(bool hasContent) {
+        if (std::exchange(m_hasContent, hasContent) != hasContent)
+            emit hasContentChanged();
+    }
+
+private:
+    bool m_hasContent = true;
 };
 
 } // namespace ui::compose
