@@ -298,12 +298,9 @@ ResultText MessageSearch::report() const {
     if (!m_query.isSearch() && !m_sorting && isComplete() && sortedColumn() >= 0) { // It was only read to be sorted.
         text.count = tr("%1 message(s)", nullptr, widgets::many(rows)).arg(format::count(rows));
         text.sentence = tr("sorted by %1.").arg(m_view->columnAt(sortedColumn()).title);
-        if (const QString limits = m_query.limitsText(); !limits.isEmpty())
-            text.sentence += u' ' + tr("Showing %1.").arg(limits);
     }
     if (m_engine.resultsFull())
-        text.notes << tr("The list has only the first %1 matches that were found, and only those are sorted. Narrow "
-                         "the search to see the others.")
+        text.notes << tr("Only the first %1 matches are listed and sorted. Narrow the search to see the others.")
                           .arg(format::count(rows));
     if (m_sorting)
         text.sentence += u' ' + tr("Sorting…");

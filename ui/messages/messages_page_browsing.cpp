@@ -110,8 +110,7 @@ void MessagesPage::sortBy(int column) {
 QString MessagesPage::orderText() const {
     if (!m_order.isByTime())
         return tr("by partition");
-    const QString order = m_order.descending ? tr("newest first") : tr("by time");
-    return hasRowsOutOfOrder(*m_window) ? tr("%1, but some timestamps are out of order").arg(order) : order;
+    return m_order.descending ? tr("newest first") : tr("by time");
 }
 
 /// Returns whether the offset at which the list starts can only be a time. The list then opens again at that time.
@@ -205,9 +204,8 @@ ResultText MessagesPage::showBrowsing() {
                          nullptr, icon);
     } else if (isReady) {
         state->showEmpty(tr("No messages"),
-                         limits.isEmpty()
-                             ? tr("%1 has no messages. Turn on Live to see new ones as they arrive.").arg(m_place.name)
-                             : tr("%1 has no messages within these limits: %2.").arg(m_place.name, limits),
+                         limits.isEmpty() ? tr("New messages will appear here.")
+                                          : tr("%1 has no messages within these limits: %2.").arg(m_place.name, limits),
                          limits.isEmpty() ? m_actions.value("send"_L1) : nullptr, icon);
     } else {
         state->showLoading(tr("Reading %1").arg(m_place.name));
@@ -224,12 +222,13 @@ ResultText MessagesPage::showBrowsing() {
         const QString order = orderText();
         text.sentence = isWhole ? tr("sorted %1.").arg(order)
                                 : tr("of up to %1, sorted %2.").arg(format::count(m_window->totalOffsets()), order);
+        text.doubtedPart = order;
+        if (m_query.start.kind == query::Start::Kind::Time)
+            text.doubt = m_order.descending ? tr("Messages that were written late are further up.")
+                                            : tr("Messages that were written late are further down.");
+        else if (m_order.isByTime() && hasRowsOutOfOrder(*m_window))
+            text.doubt = tr("Some timestamps are out of order.");
     }
-    if (!limits.isEmpty())
-        text.sentence = (text.sentence + u' ' + tr("Showing %1.").arg(limits)).trimmed();
-    if (m_query.start.kind == query::Start::Kind::Time && rows > 0)
-        text.notes << (m_order.descending ? tr("Messages that were written late are further up.")
-                                          : tr("Messages that were written late are further down."));
     if (m_window->heldBack() > 0)
         text.notes
             << tr("Incomplete: an open transaction holds back up to %1 more.").arg(format::count(m_window->heldBack()));

@@ -3,7 +3,7 @@
 #include "ui/messages/search_histogram.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/button.h"
-#include "ui/widgets/label.h"
+#include "ui/widgets/doubt.h"
 
 #include <QBoxLayout>
 #include <QPainter>
@@ -15,7 +15,7 @@ ResultLine::ResultLine(QWidget* parent)
     : QWidget(parent)
     , m_line(new QHBoxLayout)
     , m_count(new widgets::PlainLabel({}, this, theme::Face::SmallStrong, theme::Ink::Accent))
-    , m_sentence(new widgets::PlainLabel({}, this, theme::Face::Small, theme::Ink::Secondary))
+    , m_sentence(new widgets::DoubtedLabel(this, theme::Face::Small, theme::Ink::Secondary))
     , m_notes(new widgets::PlainLabel({}, this, theme::Face::Small, theme::Ink::Secondary))
     , m_histogram(new SearchHistogram(this)) {
     auto* column = new QVBoxLayout(this);
@@ -43,7 +43,7 @@ void ResultLine::setText(const ResultText& text) {
     m_count->setText(text.count);
     m_count->setInk(text.isAlarming ? theme::Ink::Warn : theme::Ink::Accent);
     m_count->setVisible(!text.count.isEmpty());
-    m_sentence->setText(text.sentence);
+    m_sentence->set(text.sentence, text.doubt, text.doubtedPart);
     m_notes->setText(text.notes.join(u' '));
     m_notes->setInk(text.isAlarming ? theme::Ink::Bad : theme::Ink::Secondary);
     m_notes->setVisible(!text.notes.isEmpty());

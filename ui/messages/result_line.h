@@ -1,5 +1,5 @@
 #pragma once
-// What stands above the list: a count, the sentence that names every limit, buttons, notes and the histogram.
+// What stands above the list: a count, a sentence, buttons, notes and the histogram.
 
 #include "ui/theme/theme.h"
 
@@ -8,8 +8,9 @@
 class QHBoxLayout;
 
 namespace ui::widgets {
+class DoubtedLabel;
 class PlainLabel;
-}
+} // namespace ui::widgets
 
 namespace ui::messages {
 
@@ -18,6 +19,8 @@ class SearchHistogram;
 struct ResultText {
     QString count = {};    ///< "18,383 matches"
     QString sentence = {}; ///< It continues the count, and wraps instead of being cut.
+    QString doubt = {};    ///< Why `doubtedPart` of the sentence may mislead.
+    QString doubtedPart = {};
     QStringList notes = {};
     bool isAlarming = false; ///< A note says that something could not be read.
 };
@@ -43,7 +46,7 @@ protected:
 private:
     QHBoxLayout* m_line;
     widgets::PlainLabel* m_count;
-    widgets::PlainLabel* m_sentence;
+    widgets::DoubtedLabel* m_sentence;
     widgets::PlainLabel* m_notes;
     SearchHistogram* m_histogram;
     QList<std::pair<QWidget*, QWidget*>> m_shrinking; ///< Each button with its text and as an icon.

@@ -38,30 +38,27 @@ public:
             return tr("Stopping…");
         if (search.isRunning()) {
             const QString left = format::countShort(static_cast<double>(search.progress().left));
-            const QString progress =
-                search.topics().size() > 1
-                    ? tr("Topic %1 of %2, %3 left.").arg(search.topicIndex() + 1).arg(search.topics().size()).arg(left)
-                    : tr("%1 left.").arg(left);
-            return limits.isEmpty() ? progress : tr("%1 Searching %2.").arg(progress, limits);
+            return search.topics().size() > 1 ? tr("Topic %1 of %2, %3 left.")
+                                                    .arg(search.topicIndex() + 1)
+                                                    .arg(search.topics().size())
+                                                    .arg(left)
+                                              : tr("%1 left.").arg(left);
         }
-        QString ending;
         if (!search.end())
-            ending = tr("The search failed: %1").arg(models::serdes::safeText(search.error().why));
-        else if (search.remoteOffsets() > 0)
-            ending = tr("Paused before remote storage.");
-        else if (*search.end() == SearchEnd::Stopped)
-            ending = tr("Stopped before the end.");
-        else if (*search.end() == SearchEnd::Budget)
-            ending = tr("Stopped at the read limit. Continue reads the same amount again.");
-        else if (*search.end() == SearchEnd::Enough)
-            ending = tr("Reached the result limit.");
-        else if (!isComplete)
-            ending = tr("The search is incomplete.");
-        else if (hasSkippedRemoteData(search))
-            ending = tr("Searched only local data.");
-        else
-            return limits.isEmpty() ? tr("Searched all messages.") : tr("Searched %1.").arg(limits);
-        return limits.isEmpty() ? ending : tr("%1 Filters: %2.").arg(ending, limits);
+            return tr("The search failed: %1").arg(models::serdes::safeText(search.error().why));
+        if (search.remoteOffsets() > 0)
+            return tr("Paused before remote storage.");
+        if (*search.end() == SearchEnd::Stopped)
+            return tr("Stopped before the end.");
+        if (*search.end() == SearchEnd::Budget)
+            return tr("Stopped at the read limit.");
+        if (*search.end() == SearchEnd::Enough)
+            return tr("Reached the result limit.");
+        if (!isComplete) // A note says what is missing.
+            return {};
+        if (hasSkippedRemoteData(search))
+            return tr("Searched only local data.");
+        return limits.isEmpty() ? QString() : tr("Searched %1.").arg(limits);
     }
 
     static QString missingIds(const QStringList& missing, bool isCertain) {
@@ -79,7 +76,7 @@ public:
         constexpr qsizetype kGapsListedMax = 3;
         QStringList all;
         if (!caveats.isComplete())
-            all << tr("What is missing: %1.")
+            all << tr("The search is incomplete: %1.")
                        .arg(models::withoutFlagHints(caveats.gaps.mid(0, kGapsListedMax).join(u"; ")));
         if (const auto more = static_cast<int>(caveats.gaps.size() - kGapsListedMax); more > 0)
             all << tr("The search has %n more gap(s).", nullptr, more);
@@ -126,8 +123,10 @@ ResultText reportOn(const Search& search, const query::Query& query, qsizetype i
         if (!missing.isEmpty() && !search.isRunning())
             text.notes.prepend(SearchReport::missingIds(missing, hasReadAll));
     }
-    text.sentence += u' ' + SearchReport::coverage(search, caveats.isComplete(), query.limitsText());
-    if (!search.routeReason().isEmpty())
+    if (const QString ending = SearchReport::coverage(search, caveats.isComplete(), query.limitsText());
+        !ending.isEmpty())
+        text.sentence += u' ' + ending;
+    if (search.isRunning() && !search.routeReason().isEmpty())
         text.notes << SearchReport::tr("Reading through librdkafka, which is slower: %1.").arg(search.routeReason());
     const bool hasFailed = search.state() == Search::State::Over && !search.end();
     text.isAlarming = hasFailed || !caveats.isComplete() || isMistyped(search);
