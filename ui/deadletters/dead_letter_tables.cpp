@@ -1,5 +1,6 @@
 #include "ui/deadletters/dead_letter_tables.h"
 
+#include "models/base/doubt_role.h"
 #include "models/base/format.h"
 #include "models/masking/mask_column.h"
 #include "models/serdes/decode.h"
@@ -80,7 +81,7 @@ QString noteText(const LetterRow& row) {
 QVariant letterCell(const ListedRow& listed, int column, int role) {
     const LetterRow& row = *listed.message;
     const Letter& letter = row.letter;
-    if (role == Qt::ToolTipRole && column == LetterTable::OutcomeColumn)
+    if (role == models::kDoubtRole && column == LetterTable::OutcomeColumn)
         return row.doubt;
     const bool isTime = column == LetterTable::TimeColumn || column == LetterTable::SentColumn;
     if (role != Qt::DisplayRole && role != models::SortRole && (role != Qt::ToolTipRole || !isTime))

@@ -364,13 +364,13 @@ void DeadLettersPage::showNoLetters() {
                                     .trimmed(),
                                 nullptr, u"masked"_s);
     if (!letters.unread.isEmpty())
-        return state->showEmpty(tr("No dead letters in what could be read"), banner().text, m_again, u"warning"_s);
+        return state->showEmpty(tr("No dead letters in the part that could be read"), banner().text, m_again,
+                                u"warning"_s);
     const QStringList related = m_topic == m_place.name ? relatedTopics() : QStringList();
     if (!related.isEmpty()) {
         state->showEmpty(tr("Look for the dead letters of %1 in another topic").arg(m_topic),
-                         tr("Judging by the names, its failed messages go to %1.")
-                             .arg(QLocale().createSeparatedList(related.mid(0, 6))),
-                         m_related, u"message"_s);
+                         tr("They probably go to %1.").arg(QLocale().createSeparatedList(related.mid(0, 6))), m_related,
+                         u"message"_s);
     } else if (letters.others == 0) {
         state->showEmpty(tr("No dead letters in %1").arg(m_topic), tr("New ones will appear here."),
                          m_readAll->isEnabled() ? m_readAll : nullptr, u"message"_s);

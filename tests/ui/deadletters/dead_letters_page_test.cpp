@@ -249,8 +249,8 @@ private slots:
         QCOMPARE(causeCell(desk, 0, CauseTable::ExceptionColumn), u"IllegalStateException"_s);
         QCOMPARE(causeCell(desk, 0, CauseTable::OpenColumn), u"3"_s);
         QCOMPARE(causeCell(desk, 1, CauseTable::ConsumerColumn), u"orders-sink"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(desk.named<ui::widgets::Doubt>(u"Read"_s), kWaitMs); // It follows the header's layout.
-        QVERIFY(desk.named<ui::widgets::Doubt>(u"Read"_s)->accessibleDescription().contains(u"committed"));
+        for (const int column : {CauseTable::WaitingColumn, CauseTable::ReadColumn, CauseTable::FailedAgainColumn})
+            QTRY_VERIFY(desk.causes()->isColumnHidden(column));
         QCOMPARE(letters->model()->rowCount(), 3);
         QCOMPARE(desk.cell(u"o-1"_s, LetterTable::FromOffsetColumn), u"41"_s);
         const QStringList exported = letters->textOf(TableView::Format::Csv, false).section(u'\n', 1, 1).split(u',');
@@ -421,6 +421,9 @@ private slots:
         QCOMPARE(desk.cell(u"o-1"_s, LetterTable::OutcomeColumn), u"Failed again"_s);
         QCOMPARE(desk.cell(u"o-1"_s, LetterTable::NoteColumn), u"Sent unchanged"_s);
         QCOMPARE(causeCell(desk, 0, CauseTable::FailedAgainColumn), u"9"_s);
+        QVERIFY(!desk.causes()->isColumnHidden(CauseTable::FailedAgainColumn));
+        QTRY_VERIFY_WITH_TIMEOUT(desk.named<ui::widgets::Doubt>(u"Read"_s), kWaitMs); // It follows the header's layout.
+        QVERIFY(desk.named<ui::widgets::Doubt>(u"Read"_s)->accessibleDescription().contains(u"committed"));
         VERIFY_AT(desk, desk.offers(u"Plan the other 2"_s)); // The new letters have not joined the open plan.
         desk.keepPicture(u"result"_s);
 
