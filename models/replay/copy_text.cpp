@@ -63,9 +63,7 @@ QList<SchemaStep> schemaStepsOf(const QList<Prepared>& parts) {
                 return other.targetSubject == step.targetSubject && other.sourceId == step.sourceId &&
                        step.sourceId > 0;
             });
-            if (same != all.end())
-                same->messages += step.messages;
-            else
+            if (same == all.end())
                 all.append(step);
         }
     }

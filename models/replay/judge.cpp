@@ -3,6 +3,7 @@
 #include "models/base/format.h"
 #include "models/client/producer.h"
 #include "models/replay/facts.h"
+#include "models/replay/plan_readers.h"
 #include "models/replay/run/replay_position.h"
 #include "models/replay/text.h"
 
@@ -45,7 +46,7 @@ QList<Finding> judge(const Order& order, const SourceFacts& source, const Target
                                 .arg(inSync)
                                 .arg(target.brokers));
     if (!source.clusterId.isEmpty() && source.clusterId == target.clusterId && order.sourceTopic == order.targetTopic)
-        add(Level::Warning, Text::tr("Source and target are the same topic: its messages will be duplicated."));
+        add(Level::Warning, sameTopicWarning());
     if (!order.file.isEmpty() && order.placement == Placement::Keep && source.file.placed < source.file.messages)
         add(Level::Detail, (source.file.messages - source.file.placed == 1
                                 ? Text::tr("%1 message has no partition and is partitioned by key.")

@@ -48,6 +48,10 @@ TargetReaders targetReaders(const QList<Prepared>& parts, const wire::AllGroups&
 
 } // namespace
 
+QString sameTopicWarning() {
+    return Text::tr("Source and target are the same topic: its messages will be duplicated.");
+}
+
 QList<operations::Affected> readersOf(const QList<Prepared>& parts, const wire::AllGroups& groups) {
     using Kind = operations::Affected::Kind;
     if (std::ranges::all_of(parts, [](const Prepared& part) { return part.newTopic.has_value(); }))
@@ -64,11 +68,14 @@ QList<operations::Affected> readersOf(const QList<Prepared>& parts, const wire::
                                         "again, if it reads their topics."),
                          !isOne && readers.failed.size() > 1});
     for (const auto& [group, topics] : readers.others.asKeyValueRange()) {
-        const QString effect = !readers.isAgain ? (isOne ? Text::tr("It reads %1, so it will get this message.")
-                                                         : Text::tr("It reads %1, so it will get these messages."))
-                               : isOne          ? Text::tr("It reads %1, so it will get the message a second time.")
-                                                : Text::tr("It reads %1, so it will get the messages a second time.");
-        affected.append({Kind::Group, group, effect.arg(changes::someOf(topics)), readers.isAgain});
+        QString effect = readers.isAgain ? (isOne ? Text::tr("It will get the message a second time.")
+                                                  : Text::tr("It will get the messages a second time."))
+                         : isOne         ? Text::tr("It will get this message.")
+                                         : Text::tr("It will get these messages.");
+        if (readers.topics.size() > 1)
+            effect = Text::tr("It reads %1.").arg(changes::someOf(topics)) + u' ' + effect;
+        affected.append(
+            {Kind::Group, group, effect, readers.isAgain, readers.isAgain ? sameTopicWarning() : QString()});
     }
     const auto& completeness = readers.completeness;
     if (completeness.kind == Certainty::Kind::Unknown)
@@ -90,12 +97,7 @@ QString headlineOf(const QList<Prepared>& parts, const QString& cluster, const w
                              .arg(format::count(count.messages));
     if (!readers.isAgain)
         return Text::tr("%1 will be sent to %2 on %3.").arg(what, topics, cluster);
-    if (readers.others.isEmpty())
-        return Text::tr("%1 will be sent to %2 again.").arg(what, topics);
-    const auto named = readers.others.keys();
-    return (isOne ? Text::tr("%1 will be sent to %2 again, and %3 will get it a second time.")
-                  : Text::tr("%1 will be sent to %2 again, and %3 will get them a second time."))
-        .arg(what, topics, named.size() == 2 ? Text::tr("%1 and %2").arg(named[0], named[1]) : changes::someOf(named));
+    return Text::tr("%1 will be sent to %2 again.").arg(what, topics);
 }
 
 } // namespace models::replay

@@ -8,6 +8,7 @@
 #include "models/replay/rewriter.h"
 #include "models/replay/text.h"
 
+#include <QSet>
 #include <QUuid>
 #include <QtEndian>
 #include <algorithm>
@@ -138,9 +139,7 @@ public:
             const QString subject = targetSubjectOf(origin->schema->subject, each.ofKey);
             if (withEarlierVersions)
                 TRY(copyEarlier(*origin->schema, subject));
-            const auto copied = TRY(copyVersion(*origin->schema, subject, SchemaStep::Role::Used, 0));
-            m_steps[m_stepOf.value(keyOf(*origin->schema, subject))].messages +=
-                origin->messages + origin->evidence.seen;
+            const auto copied = TRY(copyVersion(*origin->schema, subject, 0));
             origin->targetId = idBytes(each.id, copied);
             origin->isProven = true;
         }
@@ -323,23 +322,19 @@ private:
         }
         if (continues)
             for (const auto& earlier : missing)
-                TRY(copyVersion(earlier, subject, SchemaStep::Role::Earlier, 0));
+                TRY(copyVersion(earlier, subject, 0));
         return {};
     }
 
-    Result<SchemaVersion> copyVersion(const SchemaVersion& schema, const QString& subject, SchemaStep::Role role,
-                                      int depth) {
+    Result<SchemaVersion> copyVersion(const SchemaVersion& schema, const QString& subject, int depth) {
         const QString key = keyOf(schema, subject);
-        if (const auto step = m_stepOf.constFind(key); step != m_stepOf.cend()) {
-            m_steps[*step].role = std::min(m_steps[*step].role, role);
+        if (m_stepKeys.contains(key))
             return m_copied.value(key);
-        }
         auto draft = schema.schema;
         bool referencesExist = true;
         for (auto& reference : draft.references) {
             const auto part = TRY(referred(schema, reference, depth));
-            const auto there =
-                TRY(copyVersion(part, withoutContext(part.subject), SchemaStep::Role::Reference, depth + 1));
+            const auto there = TRY(copyVersion(part, withoutContext(part.subject), depth + 1));
             reference = {reference.name, there.subject, there.version};
             referencesExist = referencesExist && there.id != 0;
         }
@@ -349,9 +344,8 @@ private:
             copied = TRY(m_approved != nullptr ? add(subject, draft) : predict(subject, draft, referencesExist));
             m_copied.insert(key, *copied);
         }
-        m_stepOf.insert(key, m_steps.size());
-        m_steps.append(
-            {role, schema.subject, schema.version, schema.id, 0, subject, copied->version, copied->id, isNew});
+        m_stepKeys.insert(key);
+        m_steps.append({schema.subject, schema.version, schema.id, subject, copied->version, copied->id, isNew});
         return *copied;
     }
 
@@ -427,7 +421,7 @@ private:
     std::map<std::pair<SchemaId, bool>, Origin> m_origins;
     QHash<std::pair<QString, int>, SchemaVersion> m_sourceVersions;
     QHash<QString, SchemaVersion> m_copied; ///< What the target has, or will have, by keyOf().
-    QHash<QString, qsizetype> m_stepOf;     ///< Indexes into m_steps, by keyOf().
+    QSet<QString> m_stepKeys;               ///< The keyOf() of each of m_steps.
     QList<SchemaStep> m_steps;
     std::map<QString, int> m_lastVersions; ///< By the target's subject.
     QStringList m_newSubjects;

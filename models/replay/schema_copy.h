@@ -13,15 +13,9 @@ namespace models::replay {
 
 /// One version of a subject on its way to the target.
 struct SchemaStep {
-    enum class Role {
-        Used,      ///< Messages carry its ID.
-        Reference, ///< Another schema refers to it.
-        Earlier,   ///< It precedes a used version, and messages outside the sample may use it.
-    } role = Role::Used;
     QString sourceSubject = {}; ///< Empty if the source's registry does not say.
     int sourceVersion = 0;
     int sourceId = 0;
-    qint64 messages = 0; ///< Of those that were noted.
     QString targetSubject = {};
     int targetVersion = 0;
     int targetId = 0; ///< It is 0 until the schema is registered.

@@ -113,7 +113,8 @@ private slots:
             user.press(u"Open dead letters"_s);
             user.write("Filter by key, value or login", order);
             user.press(u"Send 1 again…"_s);
-            user.read(u"warehouse will get it a second time"_s);
+            user.read(u"^warehouse$"_s);
+            user.read(u"It will get the message a second time"_s);
             picture(u"plan"_s);
             user.press(u"Send 1 to orders"_s);
             user.read(u"^1 message was read by billing"_s);

@@ -318,6 +318,8 @@ private:
     }
     void maskCopy() {
         tab().hidesName = true;
+        if (const QString options = u"Schemas, partitioner and masking"_s; !m_rig.all<QWidget>(options).isEmpty())
+            press(options);
         press(u"Mask a field"_s);
         QTest::keyClicks(m_rig.all<QLineEdit>(u"Field to mask"_s).last(), u"value.name"_s);
         if (auto* suggestions = QApplication::activePopupWidget())

@@ -10,6 +10,7 @@
 #include "ui/replay/schemas_section.h"
 #include "ui/sending/edits_panel.h"
 #include "ui/sending/form_parts.h"
+#include "ui/widgets/button.h"
 #include "ui/widgets/flow_layout.h"
 
 #include <QBoxLayout>
@@ -65,17 +66,15 @@ CopyPage::CopyPage(shell::PageContext& context, const sending::ReplayTools& tool
     };
     m_source = section(tr("Source"), [&tools](QWidget* owner) { return new CopySource(tools, owner); });
     makeTargetSection();
-    m_messagesSection = addSection(tr("Messages"));
+    m_messagesSection = addSection(tr("Preview"));
     m_messages = new MessagesSection(m_messagesSection->parentWidget());
     m_messagesSection->addWidget(m_messages);
-    m_schemas = section(tr("Schemas"), [](QWidget* owner) { return new SchemasSection(owner); });
-    m_partitioner = section(tr("Partitioner"), [](QWidget* owner) { return new sending::PartitionerField(owner); });
-    m_masking = section(tr("Masking"), [](QWidget* owner) { return new MaskingSection(owner); });
     m_edits = section(tr("Changes"), [](QWidget* owner) { return new sending::EditsPanel(owner); });
     m_edits->setPreview([this]() -> std::optional<Order> {
         const auto order = sourceOrder(m_source->topics().value(0));
         return order ? std::optional(*order) : std::nullopt;
     });
+    makeOptionSections();
     finishForm(m_source->rate());
 
     connect(m_source, &CopySource::edited, this, [this] {
@@ -119,6 +118,33 @@ void CopyPage::makeTargetSection() {
         connect(box, &QCheckBox::toggled, this, &CopyPage::edited);
     connect(m_topic, &sending::TargetTopicField::edited, this, &CopyPage::edited);
     connect(m_targetBox, &QComboBox::activated, this, [this] { moveTo(m_targetBox->currentData().toString()); });
+}
+
+void CopyPage::makeOptionSections() {
+    m_optionsFold = addSection(tr("Options"));
+    auto* unfold = widgets::localAction(this, tr("Schemas, partitioner and masking"), [this] {
+        m_wantsOptions = true;
+        showOptionSections();
+        m_schemas->setFocus();
+    });
+    m_optionsFold->addWidget(new widgets::Button(unfold, theme::ButtonKind::Quiet, m_optionsFold->parentWidget()), 0,
+                             Qt::AlignLeading);
+    const auto option = [this](const QString& title, auto make) {
+        auto* layout = m_optionSections.emplaceBack(addSection(title));
+        auto* widget = make(layout->parentWidget());
+        layout->addWidget(widget);
+        return widget;
+    };
+    m_schemas = option(tr("Schemas"), [](QWidget* owner) { return new SchemasSection(owner); });
+    m_partitioner = option(tr("Partitioner"), [](QWidget* owner) { return new sending::PartitionerField(owner); });
+    m_masking = option(tr("Masking"), [](QWidget* owner) { return new MaskingSection(owner); });
+}
+
+void CopyPage::showOptionSections() {
+    const bool isFolded = !m_wantsOptions && m_source->cluster() == cluster();
+    for (const auto* section : std::as_const(m_optionSections))
+        showSection(section, !isFolded);
+    showSection(m_optionsFold, isFolded);
 }
 
 void CopyPage::open(const shell::Location& place) {
@@ -185,6 +211,8 @@ void CopyPage::load(const CopyForm& form, const QList<Edit>& edits) {
         m_partitioner->load(form.order);
         m_masking->load(form.masks);
         m_edits->setEdits(edits);
+        m_wantsOptions = options.schemaIds != models::replay::SchemaIds::Check || !m_partitioner->choice().isEmpty() ||
+                         !form.masks.isEmpty();
     }
     showPlanned({});
     edited();
@@ -318,6 +346,7 @@ QString CopyPage::followClusters() {
         if (session != nullptr)
             state << session->config().client.bootstrapServers
                   << models::client::registryOf(session->config().client).url;
+    showOptionSections();
     loadFields();
     showMessages();
     return state.join(u'\n');

@@ -44,6 +44,8 @@ protected:
 
 private:
     void makeTargetSection();
+    void makeOptionSections();
+    void showOptionSections();
     [[nodiscard]] CopyForm form() const;
     void load(const CopyForm& form, const QList<models::replay::Edit>& edits);
     void edited();
@@ -65,11 +67,14 @@ private:
     MessagesSection* m_messages;
     QVBoxLayout* m_messagesSection;
     QList<models::replay::Range> m_planned; ///< The first topic's messages, if the last plan has decided them.
-    SchemasSection* m_schemas;
-    sending::PartitionerField* m_partitioner;
-    MaskingSection* m_masking;
     sending::EditsPanel* m_edits;
-    QString m_fieldsOf; ///< The cluster and topic whose fields are offered.
+    SchemasSection* m_schemas = nullptr;
+    sending::PartitionerField* m_partitioner = nullptr;
+    MaskingSection* m_masking = nullptr;
+    QList<QVBoxLayout*> m_optionSections; ///< Those of the three above.
+    QVBoxLayout* m_optionsFold = nullptr; ///< It stands in for them while messages stay in their cluster.
+    bool m_wantsOptions = false;          ///< The user has unfolded them, or the form came with one of them set.
+    QString m_fieldsOf;                   ///< The cluster and topic whose fields are offered.
     bool m_loading = false;
 };
 

@@ -219,8 +219,7 @@ void CopySource::showNotice() {
     } else if (!m_selectionName.isEmpty()) {
         text = tr("This selection is no longer available. Select the messages again.");
     } else if (m_lostFilter) {
-        text = tr("This copy had a condition or a selection of messages, which was not saved. Enter a condition, or "
-                  "select the messages again.");
+        text = tr("This copy had a condition or a selection that was not saved.");
         action = tr("Continue without it");
     }
     m_noticeText->setText(text);

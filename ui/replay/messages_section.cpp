@@ -60,22 +60,21 @@ void MessagesSection::follow(models::replay::Order order) {
         return;
     column->addWidget(sending::wrappedLabel(tr("Reading…"), m_content));
     models::task::run(
-        this, [order] { return models::replay::shownMessages(order, kMessagesShown + 1); },
+        this, [order] { return models::replay::shownMessages(order, kMessagesShown); },
         [this, request](const models::Result<QList<ShownMessage>>& messages) {
             if (request != m_request)
                 return;
             if (messages && !messages->isEmpty())
-                return showMessages(messages->mid(0, kMessagesShown), messages->size() > kMessagesShown);
+                return showMessages(*messages);
             auto* empty = clear();
-            empty->addWidget(sending::wrappedLabel(messages
-                                                       ? tr("The first of these offsets hold no committed message.")
-                                                       : shell::failureSentence(messages.error()),
+            empty->addWidget(sending::wrappedLabel(messages ? tr("The first offsets hold no committed message.")
+                                                            : shell::failureSentence(messages.error()),
                                                    m_content));
         },
         models::task::Lane::Blocking);
 }
 
-void MessagesSection::showMessages(const QList<ShownMessage>& messages, bool hasMore) {
+void MessagesSection::showMessages(const QList<ShownMessage>& messages) {
     auto* column = clear();
     const auto addLine = [this, column](const QString& text, theme::Face face, theme::Ink ink) {
         column->addWidget((new widgets::PlainLabel(text, m_content, face, ink))->shrinkable());
@@ -83,9 +82,10 @@ void MessagesSection::showMessages(const QList<ShownMessage>& messages, bool has
     for (const auto& message : messages) {
         if (column->count() > 0)
             column->addSpacing(theme::kGap);
-        QStringList facts{
-            message.key.isEmpty() ? tr("No key") : tr("Key %1").arg(message.key),
-            tr("partition %1, offset %2").arg(message.partition).arg(models::format::count(message.offset))};
+        QStringList facts{message.key.isEmpty() ? tr("No key (partition %1, offset %2)")
+                                                      .arg(message.partition)
+                                                      .arg(models::format::count(message.offset))
+                                                : tr("Key %1").arg(message.key)};
         if (!message.value.isEmpty())
             facts << message.note;
         addLine(facts.join(u" · "), theme::Face::Text, theme::Ink::Secondary);
@@ -107,10 +107,6 @@ void MessagesSection::showMessages(const QList<ShownMessage>& messages, bool has
                                     2 * theme::kPad);
             m_value->show();
         }
-    }
-    if (hasMore) {
-        column->addSpacing(theme::kGap);
-        addLine(tr("These are the first %1.").arg(kMessagesShown), theme::Face::Small, theme::Ink::Secondary);
     }
 }
 

@@ -24,7 +24,7 @@ public:
 private:
     /// Returns the layout of the new, empty content.
     QVBoxLayout* clear();
-    void showMessages(const QList<models::replay::ShownMessage>& messages, bool hasMore);
+    void showMessages(const QList<models::replay::ShownMessage>& messages);
 
     models::replay::Order m_order;
     QWidget* m_content = nullptr;

@@ -248,7 +248,7 @@ void ReplayPage::replan() {
     if (m_finished) {
         showResult();
     } else if (!isRunning()) {
-        m_card->markOutdated(tr("outdated, updating…"));
+        m_card->markOutdated(tr("updating…"));
         if (const auto wanted = wholeChange(); !wanted) {
             m_needsPlan = false;
             m_refusal = wanted.error();
@@ -369,7 +369,7 @@ void ReplayPage::begin(const Plan& plan) {
             page->end();
     });
     m_plan.reset(); // `plan` may have been this one.
-    m_card->setNote(tr("is being applied"));
+    m_card->setNote(tr("sending…"));
     // The rate stays in reach, so its containers must stay enabled.
     for (auto* widget : m_sections->parentWidget()->findChildren<QWidget*>())
         if (widget->focusPolicy() != Qt::NoFocus && widget->isEnabled() && widget != m_rate &&
@@ -414,7 +414,7 @@ void ReplayPage::showResult() {
         sending::resultText(m_finished->plan, report, session != nullptr ? session->groups().data.get() : nullptr);
     (m_finished->mayHaveRepeated() || m_finished->isIncomplete() || !report.notes.isEmpty() ? text.warnings
                                                                                             : text.consequences)
-        .prepend(m_finished->text());
+        .prepend(sending::deliveryText(report));
     QStringList shown = QStringList(text.headline) + text.warnings + text.consequences;
     for (const auto& party : std::as_const(text.affected))
         shown << party.name << party.effect;
@@ -552,14 +552,7 @@ shell::PageHeader ReplayPage::header() const {
 }
 
 QStringList ReplayPage::status() const {
-    if (isRunning())
-        return {tr("It keeps running if you close this tab.")};
-    if (m_finished)
-        return {};
-    if (m_plan)
-        return {m_result->text().isEmpty() ? tr("Plan is up to date. Nothing has been written yet.")
-                                           : tr("Plan is up to date.")};
-    return m_refusal.isEmpty() ? QStringList(tr("Updating the plan…")) : QStringList();
+    return isRunning() ? QStringList{tr("Sending continues if you close this tab.")} : QStringList();
 }
 
 void ReplayPage::showEvent(QShowEvent* event) {

@@ -1,10 +1,8 @@
 #include "ui/replay/schemas_section.h"
 
-#include "models/base/format.h"
 #include "models/base/snapshot_table_model.h"
 #include "models/replay/copy_text.h"
-#include "ui/sending/form_parts.h"
-#include "ui/widgets/label.h"
+#include "ui/theme/theme.h"
 #include "ui/widgets/table_view.h"
 
 #include <QBoxLayout>
@@ -15,7 +13,6 @@ namespace ui::replay {
 
 using namespace Qt::StringLiterals;
 using models::replay::SchemaIds;
-using models::replay::SchemaStep;
 
 namespace {
 constexpr qsizetype kSchemaRowsShown = 6;
@@ -30,12 +27,9 @@ struct SchemaRow {
 class SchemasSection::Rows : public models::SnapshotTableModel<SchemaRow> {
 public:
     explicit Rows(QObject* parent)
-        : SnapshotTableModel({{u"subject"_s, SchemasSection::tr("Source subject")},
+        : SnapshotTableModel({{u"subject"_s, SchemasSection::tr("Subject")},
                               {u"version"_s, SchemasSection::tr("Version")},
-                              {u"messages"_s, SchemasSection::tr("Sampled")},
-                              {u"source"_s, SchemasSection::tr("Source ID")},
-                              {u"target"_s, SchemasSection::tr("Target ID")},
-                              {u"what"_s, SchemasSection::tr("What happens")}},
+                              {u"target"_s, SchemasSection::tr("On the target")}},
                              parent) {
         setCellFunction([](const SchemaRow& row, int column, int role) -> QVariant {
             if (role == models::SortRole)
@@ -53,8 +47,8 @@ SchemasSection::SchemasSection(QWidget* parent)
     , m_copy(new QCheckBox(tr("Register missing schemas and rewrite the IDs"), this))
     , m_keep(new QCheckBox(tr("Keep conflicting schema IDs"), this))
     , m_table(new widgets::TableView(this))
-    , m_rows(new Rows(m_table))
-    , m_note(sending::wrappedLabel({}, this, theme::Face::Small)) {
+    , m_rows(new Rows(m_table)) {
+    setFocusProxy(m_copy);
     m_copy->setMinimumHeight(theme::kFieldHeight);
     m_table->setAccessibleName(tr("Schemas to copy"));
     m_table->setSource(m_rows);
@@ -65,13 +59,11 @@ SchemasSection::SchemasSection(QWidget* parent)
             look.face = theme::Face::Mono;
         return look;
     });
-    m_table->setInitialWidths(
-        {{u"subject"_s, 170}, {u"version"_s, 70}, {u"messages"_s, 86}, {u"source"_s, 82}, {u"target"_s, 82}},
-        u"what"_s);
+    m_table->setInitialWidths({{u"subject"_s, 220}, {u"version"_s, 70}}, u"target"_s);
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins({});
     column->setSpacing(theme::kGap);
-    for (QWidget* each : std::initializer_list<QWidget*>{m_copy, m_keep, m_table, m_note})
+    for (QWidget* each : std::initializer_list<QWidget*>{m_copy, m_keep, m_table})
         column->addWidget(each);
     showPlanned({});
     connect(m_copy, &QCheckBox::toggled, this, [this](bool copies) {
@@ -93,27 +85,15 @@ void SchemasSection::setChoice(SchemaIds choice) {
 
 void SchemasSection::showPlanned(const QList<models::replay::Prepared>& parts) {
     QList<SchemaRow> rows;
-    const auto number = [](int value, const QString& otherwise) {
-        return value > 0 ? QString::number(value) : otherwise;
-    };
     for (const auto& step : models::replay::schemaStepsOf(parts))
         rows.append({static_cast<int>(rows.size()),
-                     {step.sourceSubject.isEmpty() ? tr("unknown") : step.sourceSubject, number(step.sourceVersion, {}),
-                      step.role == SchemaStep::Role::Reference ? tr("reference")
-                      : step.role == SchemaStep::Role::Earlier ? tr("earlier")
-                                                               : models::format::count(step.messages),
-                      number(step.sourceId, tr("GUID")), number(step.targetId, tr("new")),
-                      step.isNew ? tr("Will be registered as version %1").arg(step.targetVersion)
-                                 : tr("Already on the target")}});
+                     {step.sourceSubject.isEmpty() ? tr("unknown") : step.sourceSubject,
+                      step.sourceVersion > 0 ? QString::number(step.sourceVersion) : QString(),
+                      step.isNew ? tr("New, as version %1").arg(step.targetVersion) : tr("Already registered")}});
     m_rows->setRows(rows);
     m_table->setVisible(!rows.isEmpty());
     m_table->setFixedHeight(m_table->horizontalHeader()->sizeHint().height() + theme::kGap +
                             static_cast<int>(std::min(rows.size(), kSchemaRowsShown)) * theme::of(this).rowHeight());
-    const bool foundNone = rows.isEmpty() && !parts.isEmpty() &&
-                           std::ranges::none_of(parts, &models::replay::Prepared::hasSchemaIds) &&
-                           std::ranges::any_of(parts, [](const auto& part) { return part.masking.sampled > 0; });
-    m_note->setText(foundNone ? tr("The sampled messages name no schemas.") : QString());
-    m_note->setVisible(foundNone);
 }
 
 } // namespace ui::replay

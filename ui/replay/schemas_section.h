@@ -8,7 +8,6 @@
 class QCheckBox;
 
 namespace ui::widgets {
-class PlainLabel;
 class TableView;
 } // namespace ui::widgets
 
@@ -31,7 +30,6 @@ private:
     QCheckBox* m_keep;
     widgets::TableView* m_table;
     Rows* m_rows;
-    widgets::PlainLabel* m_note;
 };
 
 } // namespace ui::replay

@@ -1,6 +1,7 @@
 #include "ui/sending/form_parts.h"
 
 #include "ui/theme/icons.h"
+#include "ui/widgets/doubt.h"
 #include "ui/widgets/fields.h"
 #include "ui/widgets/label.h"
 #include "ui/widgets/number_box.h"
@@ -97,8 +98,7 @@ QSpinBox* rateField(QWidget* parent) {
     rate->setRange(0, kRateMax);
     rate->setSpecialValueText(PartitionerField::tr("No rate limit"));
     rate->setAccessibleName(PartitionerField::tr("Messages per second"));
-    rate->setToolTip(PartitionerField::tr(
-        "The maximum number of messages to send per second. You can change it while they are being sent."));
+    rate->setToolTip(PartitionerField::tr("You can change the limit while messages are being sent."));
     rate->setSuffix(PartitionerField::tr("/s"));
     return rate;
 }
@@ -192,8 +192,7 @@ void TargetTopicField::setCreationAsked(bool asked) {
 PartitionerField::PartitionerField(QWidget* parent)
     : QWidget(parent)
     , m_box(new QComboBox(this))
-    , m_detected(new widgets::PlainLabel({}, this, theme::Face::Text, theme::Ink::Good))
-    , m_evidence(wrappedLabel({}, this)) {
+    , m_detected(new widgets::DoubtedLabel(this, theme::Face::Text, theme::Ink::Secondary)) {
     m_box->setAccessibleName(tr("Partitioner"));
     m_box->addItem(tr("Detect from keys"), QString());
     for (const auto partitioner : models::client::kPartitioners)
@@ -202,8 +201,7 @@ PartitionerField::PartitionerField(QWidget* parent)
     auto* row = controlRow();
     setLayout(row);
     row->addWidget(m_box);
-    row->addWidget(m_detected->shrinkable());
-    row->addWidget(m_evidence, 1);
+    row->addWidget(m_detected->shrinkable(), 1);
     showPlanned({});
     connect(m_box, &QComboBox::currentIndexChanged, this, &PartitionerField::edited);
 }
@@ -231,12 +229,11 @@ void PartitionerField::applyTo(models::replay::Order& order) const {
 void PartitionerField::showPlanned(const QList<models::replay::Prepared>& parts) {
     const auto detection =
         parts.size() == 1 ? parts.first().partitioner.detection : models::sending::PartitionerDetection();
-    m_detected->setText(detection.partitioner ? tr("Detected %1").arg(models::client::nameOf(*detection.partitioner))
-                                              : QString());
-    m_detected->setVisible(detection.partitioner.has_value());
-    m_evidence->setText(parts.size() > 1                ? tr("It is detected for each topic separately.")
-                        : detection.partitionCount == 0 ? QString()
-                                                        : models::sending::describe(detection));
+    if (detection.partitionCount < 2)
+        return m_detected->set({});
+    m_detected->set(detection.partitioner ? tr("Detected %1").arg(models::client::nameOf(*detection.partitioner))
+                                          : tr("Not detected"),
+                    models::sending::describe(detection));
 }
 
 } // namespace ui::sending

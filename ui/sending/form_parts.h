@@ -13,6 +13,7 @@ class QLineEdit;
 class QSpinBox;
 
 namespace ui::widgets {
+class DoubtedLabel;
 class PillLabel;
 class PlainLabel;
 } // namespace ui::widgets
@@ -89,8 +90,7 @@ signals:
 
 private:
     QComboBox* m_box;
-    widgets::PlainLabel* m_detected;
-    widgets::PlainLabel* m_evidence;
+    widgets::DoubtedLabel* m_detected;
 };
 
 } // namespace ui::sending

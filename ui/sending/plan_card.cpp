@@ -69,7 +69,7 @@ PlanCard::PlanCard(QWidget* parent)
 
 void PlanCard::showPlan(const widgets::PlanText& plan) {
     setTitle(tr("Plan"));
-    setNote(tr("updates as you type"));
+    setNote({});
     m_scroll->setAccessibleName(tr("Plan"));
     m_reason->hide();
     m_body->setPlan(plan);
@@ -82,7 +82,6 @@ void PlanCard::showPlan(const widgets::PlanText& plan) {
 void PlanCard::showResult(const widgets::PlanText& result) {
     showPlan(result);
     setTitle(tr("Result"));
-    setNote(tr("updates as groups read"));
     m_scroll->setAccessibleName(tr("Result"));
 }
 

@@ -26,33 +26,21 @@ QString speedText(const models::replay::Progress& progress) {
     return QStringLiteral("%1 (%2)").arg(format::rate(progress.perSecond), format::byteRate(progress.perSecond * size));
 }
 
+bool hadNothingToSend(const models::replay::Report& report) {
+    return report.finished && report.tally.sent == 0 && report.leftOut.isEmpty();
+}
+
 QString reportText(const models::replay::Report& report) {
-    if (report.finished && report.tally.sent == 0 && report.leftOut.isEmpty())
-        return (QStringList{TaskText::tr("Nothing was left to send.")} + report.notes).join(u' ');
+    if (hadNothingToSend(report))
+        return deliveryText(report);
     const int count = widgets::many(report.tally.sent);
-    QStringList sentences{report.finished || !report.leftOut.isEmpty()
-                              ? TaskText::tr("%1 message(s) arrived, %2, in %3.", nullptr, count)
-                                    .arg(format::count(report.tally.sent), format::bytes(report.tally.bytes),
-                                         format::duration(report.elapsedMs))
-                              : TaskText::tr("Stopped after %1 message(s). You can continue it.", nullptr, count)
-                                    .arg(format::count(report.tally.sent))};
-    if (!report.leftOut.isEmpty() || !report.isConfirmed) {
-        sentences += report.leftOut;
-        if (!report.isConfirmed && report.finished)
-            sentences << TaskText::tr("The brokers have acknowledged them, but Samsa could not compare them with the "
-                                      "target.");
-        if (report.tally.repeatedMax > 0)
-            sentences << TaskText::tr("Up to %1 may have arrived twice.").arg(format::count(report.tally.repeatedMax));
-    } else if (report.tally.repeatedMax > 0)
-        sentences << TaskText::tr("None is missing. Up to %1 may have arrived twice.")
-                         .arg(format::count(report.tally.repeatedMax));
-    else if (report.mayRepeatOthers)
-        sentences << TaskText::tr("None is missing.");
-    else if (report.transactional)
-        sentences << TaskText::tr("Each arrived once, for consumers with isolation.level=read_committed.");
-    else
-        sentences << TaskText::tr("None is missing, and none was sent twice.");
-    return (sentences + report.notes).join(u' ');
+    const QString amount = report.finished || !report.leftOut.isEmpty()
+                               ? TaskText::tr("%1 message(s) arrived, %2, in %3.", nullptr, count)
+                                     .arg(format::count(report.tally.sent), format::bytes(report.tally.bytes),
+                                          format::duration(report.elapsedMs))
+                               : TaskText::tr("Stopped after %1 message(s). You can continue it.", nullptr, count)
+                                     .arg(format::count(report.tally.sent));
+    return amount + u' ' + deliveryText(report);
 }
 
 QString failureText(const models::Error& error, const models::replay::Progress& last) {
@@ -101,6 +89,29 @@ shell::TaskProgress statusOf(const ReplayTask& task) {
 }
 
 } // namespace
+
+QString deliveryText(const models::replay::Report& report) {
+    if (hadNothingToSend(report))
+        return (QStringList{TaskText::tr("Nothing was left to send.")} + report.notes).join(u' ');
+    QStringList sentences;
+    if (!report.leftOut.isEmpty() || !report.isConfirmed) {
+        sentences += report.leftOut;
+        if (!report.isConfirmed && report.finished)
+            sentences << TaskText::tr("The brokers have acknowledged them, but Samsa could not compare them with the "
+                                      "target.");
+        if (report.tally.repeatedMax > 0)
+            sentences << TaskText::tr("Up to %1 may have arrived twice.").arg(format::count(report.tally.repeatedMax));
+    } else if (report.tally.repeatedMax > 0)
+        sentences << TaskText::tr("None is missing. Up to %1 may have arrived twice.")
+                         .arg(format::count(report.tally.repeatedMax));
+    else if (report.mayRepeatOthers)
+        sentences << TaskText::tr("None is missing.");
+    else if (report.transactional)
+        sentences << TaskText::tr("Each arrived once, for consumers with isolation.level=read_committed.");
+    else
+        sentences << TaskText::tr("None is missing, and none was sent twice.");
+    return (sentences + report.notes).join(u' ');
+}
 
 double ReplayTask::share() const {
     const auto progress = context->control.progress();

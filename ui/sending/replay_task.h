@@ -23,6 +23,9 @@ struct ReplayTask {
     [[nodiscard]] QString text() const;
 };
 
+/// Whether messages of a run are missing or may have arrived twice. It does not say how many have arrived.
+QString deliveryText(const models::replay::Report& report);
+
 /// `ended` is called after the outcome is set, unless the service is gone by then.
 std::shared_ptr<ReplayTask> startReplayTask(models::changes::ChangeService* service,
                                             const models::operations::Plan& plan, shell::PageContext& context,

@@ -2,7 +2,6 @@
 
 #include "models/base/flag_hints.h"
 #include "models/base/format.h"
-#include "models/changes/cluster_reads.h"
 #include "models/replay/copy_text.h"
 #include "models/replay/edit_preview.h"
 #include "ui/changes/plan_view.h"
@@ -33,23 +32,11 @@ QStringList findingsAt(const QList<Prepared>& parts, Finding::Level level) {
 
 /// Only what becomes different.
 QList<widgets::PlanLine> changedLines(const QList<Prepared>& parts) {
-    const Prepared& first = parts.first();
-    const auto& order = first.order;
-    QStringList from, to;
+    const auto& order = parts.first().order;
     QList<widgets::PlanLine> lines;
-    for (const auto& part : parts) {
-        from << part.order.sourceTopic;
-        to += part.targetTopics();
+    for (const auto& part : parts)
         if (part.newTopic)
             lines.append({part.order.targetTopic, {}, models::replay::describeNewTopic(part)});
-    }
-    const QString targets = models::changes::someOf(to);
-    const bool isSameTopic = first.withinCluster && from == to;
-    lines.prepend({models::replay::countOf(parts).messages == 1 ? CardText::tr("Message") : CardText::tr("Messages"),
-                   CardText::tr("in %1").arg(models::changes::someOf(from)),
-                   isSameTopic                         ? CardText::tr("also at its end")
-                   : first.withinCluster || from != to ? CardText::tr("also in %1").arg(targets)
-                                                       : CardText::tr("on both clusters")});
     for (const auto& rule : models::replay::rulesOf(parts))
         lines.append({rule.field, CardText::tr("original"), models::masking::toTitle(rule.method)});
     if (!order.options.keepTimestamps)
@@ -119,10 +106,8 @@ QStringList routineSteps(const QList<Prepared>& parts) {
         steps << CardText::tr("If masking fails, the copy stops.");
     if (std::ranges::count(rules, models::masking::Method::Pseudonym, &models::masking::Rule::method) > 0)
         steps << CardText::tr("Equal values get equal pseudonyms, so joins still work.");
-    steps << (first.order.file.isEmpty() && !first.withinCluster
-                  ? CardText::tr(
-                        "Nothing changes on the source. The copy will be recorded in the History of both clusters.")
-                  : CardText::tr("The change will be recorded in History."));
+    if (first.order.file.isEmpty() && !first.withinCluster)
+        steps << CardText::tr("Nothing changes on the source, but its History records the copy.");
     return steps;
 }
 
@@ -181,6 +166,8 @@ widgets::PlanText resultText(const models::operations::Plan& plan, const models:
     const bool isOne = report.tally.sent == 1;
     widgets::PlanText text;
     text.isNarrow = true;
+    text.details << CardText::tr("Sending %1 took %2.")
+                        .arg(format::bytes(report.tally.bytes), format::duration(report.elapsedMs));
     text.headline =
         isOne && !arrivals.isEmpty()
             ? CardText::tr("The message arrived in %1, partition %2, at offset %3.")
@@ -188,8 +175,8 @@ widgets::PlanText resultText(const models::operations::Plan& plan, const models:
                        format::count(arrivals.first().first))
             : CardText::tr("%Ln message(s) arrived in %1.", nullptr, widgets::many(report.tally.sent)).arg(plan.target);
     if (arrivals.isEmpty()) {
-        text.consequences << CardText::tr("Samsa did not record their offsets, so it cannot say which groups have read "
-                                          "them. The topic's Activity tab shows each group's progress.");
+        text.consequences << CardText::tr(
+            "Samsa cannot say which groups have read them, because it did not record their offsets.");
         return text;
     }
     for (const auto& [place, arrival] : arrivals.asKeyValueRange())

@@ -29,8 +29,8 @@ private slots:
         groups.committed.insert(u"billing"_s, offsets);
         groups.committed.insert(u"samsa-replay-r-1"_s, offsets);
         groups.descriptions.append({u"new"_s, {}, {}, {}, {{{}, {}, {}, {}, {{u"audit"_s, 0}}}}, {}});
-        QCOMPARE(effects(groups), u"billing: It reads orders, so it will get the message a second time."_s);
-        QCOMPARE(effects(groups, u"audit"_s), u"new: It reads audit, so it will get this message."_s);
+        QCOMPARE(effects(groups), u"billing: It will get the message a second time."_s);
+        QCOMPARE(effects(groups, u"audit"_s), u"new: It will get this message."_s);
         QCOMPARE(effects(groups, u"other"_s), QString());
     }
 

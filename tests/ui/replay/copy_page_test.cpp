@@ -355,7 +355,7 @@ private slots:
         QVERIFY2(half > 0 && half < 3000, qPrintable(QString::number(half)));
         at->named<QSpinBox>("Messages per second")->setValue(0);
         VERIFY_ON(at, at->start() && at->ends());
-        VERIFY_ON(at, at->said().contains(format::count(3000) + u" message(s) arrived"_s));
+        VERIFY_ON(at, at->said().contains(u"%L1 message(s) arrived in"_s.arg(3000)));
         VERIFY_ON(at, at->said().contains(u"cannot say which groups have read")); // Its offsets are unknown.
         QVERIFY(at->context.tasks.last().progress().outcome.text.startsWith(u"Imported good.ndjson into imported"));
         const auto all = contentOf(QStringLiteral("imported"));
@@ -381,7 +381,7 @@ private slots:
         VERIFY_ON(at, at->said().contains(u"4 selected messages from partitions 0"));
         auto* topic = at->named<QLineEdit>("To topic");
         QCOMPARE(topic->text(), u"imported"_s);
-        VERIFY_ON(at, at->comesToSay(u"These are the first 3."_s));
+        QTRY_COMPARE_WITH_TIMEOUT(at->said().count(u"Key k"_s), 3, kWaitMs);
         topic->setText(u"chosen"_s);
         VERIFY_ON(at, at->getsPlan());
         QVERIFY(topic->height() > 15 && topic->width() > 100);
@@ -442,7 +442,7 @@ private slots:
         VERIFY_ON(at, at->getsPlan());
         QCOMPARE(at->action("apply")->text(), u"Continue"_s);
         VERIFY_ON(at, at->start() && at->ends());
-        VERIFY_ON(at, at->said().contains(format::count(3000) + u" message(s) arrived"_s));
+        VERIFY_ON(at, at->said().contains(u"%L1 message(s) arrived in"_s.arg(3000)));
         QSet<QByteArray> values;
         const auto all = contentOf(QStringLiteral("again"));
         for (const auto& record : all)
@@ -525,6 +525,28 @@ private slots:
             u"--drop-timestamps --drop-headers --distinct value.id --create-topics --copy-schemas "
             "--keep-partitions --rate 50"_s);
         QCOMPARE(reopened(u"partitioner=crc32&schemas=keep"_s), u"--keep-schema-ids --partitioner crc32"_s);
+    }
+
+    void optionsAreFoldedWithinAClusterUnlessOneIsSet() {
+        auto at = replayOf(u"imported"_s, u"imported"_s);
+        QVERIFY(at->named<QComboBox>("Partitioner") == nullptr && at->named<QPushButton>("Mask a field") == nullptr);
+        at->named<QPushButton>("Schemas, partitioner and masking")->click();
+        QVERIFY(at->named<QPushButton>("Mask a field") != nullptr);
+        at->choose("Partitioner", u"Keep partitions"_s);
+        QVERIFY(open(at->page->location())->named<QComboBox>("Partitioner") != nullptr);
+    }
+
+    void aPlanWarnsOfDuplicatesOnce() {
+        createTopic(u"twice"_s, 1);
+        tests::FailedMessages filler(QByteArray::fromStdString(m_sites[u"here"_s]->cluster.bootstrap()));
+        QVERIFY(filler.send("twice", "k", "v", {}));
+        const Location place = placeOf({u"twice"_s, u"1 selected message"_s, {{0, 0, 1}}, 1});
+        auto at = open(place);
+        VERIFY_ON(at, at->getsPlan() && at->said().contains(u"will be duplicated"));
+        QVERIFY(commit("packing", "twice", 0, 1));
+        at = open(place);
+        VERIFY_ON(at, at->getsPlan() && at->about(u"packing"_s) == u"It will get the message a second time.");
+        VERIFY_ON(at, at->said().count(u"a second time"_s) == 1 && !at->said().contains(u"will be duplicated"));
     }
 
     void aSelectionThatIsGoneSendsNothing() {
@@ -700,7 +722,7 @@ private slots:
         const QString value = at->named<QPlainTextEdit>("Value of the message")->toPlainText();
         QVERIFY2(value.contains(u"\"amount\": -1") && !value.contains(u"4111"), qPrintable(value));
         VERIFY_ON(at, at->said().contains(u"1 message will be sent to orders on here."));
-        QCOMPARE(at->about(u"warehouse"_s), u"It reads orders, so it will get this message."_s);
+        QCOMPARE(at->about(u"warehouse"_s), u"It will get this message."_s);
         QCOMPARE(at->about(u"elsewhere"_s), QString());
         keepPicture(*at, u"plan"_s);
         const QString id = at->page->shownPlan()->change.as<replay::SendMessages>()->order.id;
