@@ -89,7 +89,7 @@ QString retentionSentence(const Wait& wait, const CleanupSettings& settings, qin
     if (wait.untilMs == kNeverMs)
         return deletesBySize(settings)
                    ? Text::tr("The old values stay readable until the partition outgrows retention.bytes.")
-                   : Text::tr("The old values stay readable for ever, because the topic has no retention limit.");
+                   : Text::tr("The old values stay readable forever, because the topic has no retention limit.");
     if (wait.untilMs <= nowMs)
         return Text::tr(
             "The old values stay readable until retention deletes the newer messages of their segment too.");

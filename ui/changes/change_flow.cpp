@@ -202,8 +202,7 @@ void ChangeFlow::beginFrom(widgets::Dialog* form, Request request, const Refused
 
 widgets::PlanDialog* ChangeFlow::show(const Plan& plan, const Request& request, const QString& changed) {
     if (request.review.isCurrent && !request.review.isCurrent()) {
-        m_context.notify(
-            {tr("The form changed after you asked for the plan, so nothing was done. Try again."), theme::Tone::Warn});
+        m_context.notify({tr("The form has changed, so nothing was done. Try again."), theme::Tone::Warn});
         return nullptr;
     }
     const auto shown = std::make_shared<widgets::PlanDialog*>();

@@ -211,8 +211,8 @@ void ErasuresPage::take(const models::Result<QList<Status>>& statuses) {
 void ErasuresPage::showState() {
     auto* state = m_stack->state();
     if (m_checkedMs > 0)
-        state->showEmpty(tr("Samsa has noted no deleted key"),
-                         tr("Choose Delete this key… on a message. This page then says when its old values are gone."));
+        state->showEmpty(tr("No deleted keys to check"),
+                         tr("After you delete a key with Samsa, this page shows when its old values are gone."));
     else if (m_session->state() != SessionState::Connected)
         shell::showNoAnswerYet(state, context().actions(), *m_session, tr("Connecting to %1").arg(m_session->name()),
                                m_check);

@@ -77,7 +77,7 @@ private slots:
         const Outlook outlook = outlookAfter(2 * kDayMs, {});
         QCOMPARE(hoursUntil(outlook), 5 * 24);
         QVERIFY(!outlook.shorterLagMs);
-        QVERIFY(outlookAfter(kDayMs, {{u"retention.ms"_s, u"-1"_s}}).sentences.first().contains(u"for ever"));
+        QVERIFY(outlookAfter(kDayMs, {{u"retention.ms"_s, u"-1"_s}}).sentences.first().contains(u"forever"));
     }
 
     void aPartitionThatWasNotReadGetsNoTime() {

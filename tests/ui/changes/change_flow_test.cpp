@@ -222,7 +222,7 @@ private slots:
         stage.flow->review(SetCounter{u"a"_s, 1}, {true, [] { return true; }, count});
         QTRY_COMPARE_WITH_TIMEOUT(approved, 1, kWaitMs);
         stage.flow->review(SetCounter{u"a"_s, 1}, {false, [] { return false; }, count});
-        QTRY_VERIFY_WITH_TIMEOUT(stage.notice.text.startsWith(u"The form changed"), kWaitMs);
+        QTRY_VERIFY_WITH_TIMEOUT(stage.notice.text.startsWith(u"The form has changed"), kWaitMs);
         QVERIFY(!stage.shown<PlanDialog>());
         QCOMPARE(approved, 1);
         QCOMPARE(stage.counters->writes, 0);
