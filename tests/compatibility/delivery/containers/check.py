@@ -107,6 +107,9 @@ class Alone(unittest.TestCase):
         self.assertEqual(user, "1000")
         podman("image", "exists", version.replace(" ", ":"))
 
+    def test_the_self_test_passes(self):
+        self.assertIn("The self-test passed.", podman("run", "--rm", "--network", "none", "samsa", "samsa", "self-test"))
+
     def test_data_survives_a_stop_a_kill_and_a_new_container(self):
         name = self.start("--volume", "kept:/var/lib/kafka/data")
         exchange(HOST)
