@@ -17,8 +17,8 @@ jobs:
     runs-on: ${{ matrix.runner }}
     timeout-minutes: 90
     steps:
-      - uses: actions/checkout@v4
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: actions/checkout@v7
+      - uses: mamba-org/setup-micromamba@v3
         if: runner.os == 'Linux'
       - run: sudo env "PATH=$PATH" app/install/tools /opt/samsa-tools
         if: runner.os == 'Linux'
@@ -33,11 +33,11 @@ jobs:
     timeout-minutes: 180
     steps:
       - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git bzip2
-      - uses: actions/checkout@v4
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: actions/checkout@v7
+      - uses: mamba-org/setup-micromamba@v3
       - run: app/install/tools /opt/samsa-tools
       - run: app/cross windows-x64 zip
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: samsa-windows-x64
           path: build/cross/windows-x64/*.zip
@@ -47,8 +47,8 @@ jobs:
     runs-on: windows-2022
     timeout-minutes: 10
     steps:
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
         with:
           name: samsa-windows-x64
-      - run: 7z x ./*.zip && ./samsa-*/samsa.exe self-test && ./samsa-*/samsa.exe --demo --check samsa.png
+      - run: 7z x ./*.zip && cd ./samsa-*/ && ./samsa.exe self-test && ./samsa.exe --demo --check samsa.png
         shell: bash
