@@ -1,35 +1,18 @@
 #include "app/commands/syntax.h"
 #include "app/common/empty_values.h"
 #include "app/common/text.h"
+#include "embedded-broker/base/edit_distance.h"
 #include "models/base/moment.h"
 #include "models/operations/harm.h"
 
 #include <QFileInfo>
 #include <QRegularExpression>
 #include <cmath>
-#include <numeric>
 
 namespace app::commands {
 namespace {
 
 using namespace Qt::StringLiterals;
-
-/// Counts the insertions, deletions, replacements and swaps of neighbors that turn one word into the other.
-qsizetype editDistance(const QString& from, const QString& to) {
-    QList<qsizetype> beforeLast(to.size() + 1);
-    QList<qsizetype> last(to.size() + 1);
-    std::iota(last.begin(), last.end(), 0);
-    for (qsizetype i = 1; i <= from.size(); ++i) {
-        QList<qsizetype> row(to.size() + 1, i);
-        for (qsizetype j = 1; j <= to.size(); ++j) {
-            row[j] = std::min({last[j] + 1, row[j - 1] + 1, last[j - 1] + (from[i - 1] == to[j - 1] ? 0 : 1)});
-            if (i > 1 && j > 1 && from[i - 1] == to[j - 2] && from[i - 2] == to[j - 1])
-                row[j] = std::min(row[j], beforeLast[j - 2] + 1);
-        }
-        beforeLast = std::exchange(last, row);
-    }
-    return last.last();
-}
 
 /// A lone dash means standard input, "-1" is a number, and "-- " begins a comment in SQL.
 bool looksLikeOption(const QByteArray& word) {
@@ -334,7 +317,8 @@ QString closest(const QString& typed, const QStringList& candidates) {
     qsizetype bestDistance = word.size() <= 4 ? 2 : 3;
     for (const auto& candidate : candidates) {
         const bool isAbbreviation = word.size() >= 3 && candidate.startsWith(word);
-        if (const qsizetype distance = isAbbreviation ? 1 : editDistance(word, candidate); distance < bestDistance) {
+        if (const qsizetype distance = isAbbreviation ? 1 : broker::editDistance(word, candidate);
+            distance < bestDistance) {
             best = candidate;
             bestDistance = distance;
         }

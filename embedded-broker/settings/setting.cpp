@@ -1,5 +1,6 @@
 #include "embedded-broker/settings/setting.h"
 
+#include "embedded-broker/base/edit_distance.h"
 #include "embedded-broker/settings/table_parts.h"
 
 #include <algorithm>
@@ -19,22 +20,6 @@ Rows sorted(std::initializer_list<std::span<const Setting>> parts) {
         rows.insert(rows.end(), part.begin(), part.end());
     std::ranges::sort(rows, {}, &Setting::name);
     return rows;
-}
-
-std::size_t editDistance(std::string_view a, std::string_view b) {
-    std::vector<std::size_t> row(b.size() + 1);
-    for (std::size_t j = 0; j <= b.size(); ++j)
-        row[j] = j;
-    for (std::size_t i = 1; i <= a.size(); ++i) {
-        std::size_t diagonal = row[0];
-        row[0] = i;
-        for (std::size_t j = 1; j <= b.size(); ++j) {
-            const std::size_t above = row[j];
-            row[j] = std::min({above + 1, row[j - 1] + 1, diagonal + (a[i - 1] == b[j - 1] ? 0 : 1)});
-            diagonal = above;
-        }
-    }
-    return row[b.size()];
 }
 
 /// The setting that says what this one does: itself, or the one of a topic or broker with the same meaning.
@@ -98,11 +83,11 @@ std::string documentation(const Setting& setting) {
 
 std::string_view nearest(Scope scope, std::string_view name) {
     std::string_view best;
-    std::size_t bestDistance = name.size() / 3 + 1;
+    int bestDistance = static_cast<int>(name.size() / 3 + 1);
     for (const Setting& setting : table(scope)) {
         if (setting.importance == Importance::Internal)
             continue;
-        const std::size_t distance = editDistance(name, setting.name);
+        const int distance = editDistance(name, setting.name);
         if (distance < bestDistance) {
             bestDistance = distance;
             best = setting.name;

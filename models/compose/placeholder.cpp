@@ -1,5 +1,6 @@
 #include "models/compose/placeholder.h"
 
+#include "embedded-broker/base/edit_distance.h"
 #include "models/base/language.h"
 #include "models/base/moment.h"
 #include "models/compose/editing.h"
@@ -11,7 +12,6 @@
 
 #include <QRegularExpression>
 #include <cmath>
-#include <numeric>
 
 using namespace Qt::StringLiterals;
 
@@ -210,18 +210,6 @@ void fillRandomly(Random& random, char* bytes, std::size_t size) {
     }
 }
 
-qsizetype nameDistance(const QString& from, const QString& to) {
-    QList<qsizetype> row(to.size() + 1);
-    std::iota(row.begin(), row.end(), 0);
-    for (qsizetype i = 1; i <= from.size(); ++i) {
-        qsizetype diagonal = std::exchange(row[0], i);
-        for (qsizetype j = 1; j <= to.size(); ++j)
-            diagonal = std::exchange(
-                row[j], std::min({row[j] + 1, row[j - 1] + 1, diagonal + (from[i - 1] == to[j - 1] ? 0 : 1)}));
-    }
-    return row.last();
-}
-
 } // namespace
 
 QList<PlaceholderInfo> placeholders() {
@@ -250,7 +238,8 @@ QString closestName(const QString& typed, const QStringList& candidates) {
         const QString other = plain(candidate);
         const bool isPart = word.size() >= 3 && other != word && (other.startsWith(word) || other.endsWith(word));
         const qsizetype sharedStart = std::ranges::mismatch(word, other).in1 - word.begin();
-        if (const std::pair rank{isPart ? 1 : nameDistance(word, other), -sharedStart}; rank < bestRank) {
+        const qsizetype distance = isPart ? 1 : broker::editDistance(word, other);
+        if (const std::pair rank{distance, -sharedStart}; rank < bestRank) {
             best = candidate;
             bestRank = rank;
         }

@@ -1,12 +1,12 @@
 #include "models/connect/responses.h"
 
+#include "embedded-broker/base/edit_distance.h"
 #include "models/base/names.h"
 #include "models/connect/secret_masking.h"
 
 #include <QJsonArray>
 #include <QRegularExpression>
 #include <QVersionNumber>
-#include <numeric>
 
 namespace models::connect {
 
@@ -49,25 +49,13 @@ bool isPassedOn(const QString& name) {
     return name.contains(passedOn);
 }
 
-qsizetype typingDistance(const QString& from, const QString& to) {
-    QList<qsizetype> row(to.size() + 1);
-    std::iota(row.begin(), row.end(), 0);
-    for (const QChar c : from) {
-        qsizetype diagonal = row[0]++;
-        for (qsizetype i = 1; i <= to.size(); ++i)
-            diagonal =
-                std::exchange(row[i], std::min({row[i] + 1, row[i - 1] + 1, diagonal + (c == to[i - 1] ? 0 : 1)}));
-    }
-    return row.last();
-}
-
 QString closestSetting(const QString& name, const QList<Setting>& settings) {
     QString closest;
     qsizetype least = kTypingMistakesMax + 1;
     for (const auto& setting : settings) {
         if (std::abs(setting.name.size() - name.size()) >= least)
             continue;
-        if (const qsizetype distance = typingDistance(name, setting.name); distance < least) {
+        if (const qsizetype distance = broker::editDistance(name, setting.name); distance < least) {
             least = distance;
             closest = setting.name;
         }
