@@ -46,7 +46,7 @@ library() {
   esac
   cmake -S "$source/$2" -B "$work/build" -G Ninja --toolchain "$toolchain" -DCMAKE_BUILD_TYPE=Release \
     '-DCMAKE_C_FLAGS_RELEASE=-O2 -DNDEBUG' '-DCMAKE_CXX_FLAGS_RELEASE=-O2 -DNDEBUG' "-DCMAKE_INSTALL_PREFIX=$root" -DCMAKE_INSTALL_LIBDIR=lib \
-    -DBUILD_SHARED_LIBS=OFF "${@:3}" >"$work/build.log" 2>&1 || die "could not configure $name; see $work/build.log"
+    -DCMAKE_POLICY_VERSION_MINIMUM=3.5 -DBUILD_SHARED_LIBS=OFF "${@:3}" >"$work/build.log" 2>&1 || die "could not configure $name; see $work/build.log"
   finish_library "$name" "$work"
 }
 
@@ -185,6 +185,8 @@ libraries_windows-x64() {
     -DCURL_USE_{LIBSSH2,LIBPSL}=OFF -DUSE_LIBIDN2=OFF
   library expat expat -DEXPAT_BUILD_{TOOLS,EXAMPLES,TESTS,DOCS}=OFF -DEXPAT_SHARED_LIBS=OFF
   library simdjson .
+  library md4c .
+  cp build/prefix/share/licenses/libdtl/copyright "$root/licenses/dtl.copyright" # app/setup has unpacked its headers.
   library yaml-cpp . -DYAML_CPP_BUILD_{TESTS,TOOLS,CONTRIB}=OFF
   made_library libmicrohttpd make_microhttpd
   made_library sqlite3 make_sqlite

@@ -1,6 +1,7 @@
 #include "models/manual/markdown.h"
 
-#include <QRegularExpression>
+#include <md4c.h>
+#include <optional>
 
 namespace models::manual {
 
@@ -8,219 +9,122 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-qsizetype runLength(QStringView text, qsizetype at) {
-    qsizetype end = at;
-    while (end < text.size() && text[end] == text[at])
-        ++end;
-    return end - at;
+QString textOfAttribute(const MD_ATTRIBUTE& attribute) {
+    return QString::fromUtf8(attribute.text, attribute.size);
 }
 
-/// Turns the text of one block into spans.
-class SpanReader {
+/// Turns md4c's nested events into a flat list of blocks.
+class BlockBuilder {
 public:
-    explicit SpanReader(const QString& text)
-        : m_text(text) {}
+    [[nodiscard]] const QList<Block>& blocks() const { return m_blocks; }
 
-    RichText read() {
-        while (m_at < m_text.size())
-            if (!readEscape() && !readCode() && !readLinkEdge() && !readEmphasisEdge())
-                m_span.text += m_text[m_at++];
-        endSpan();
-        return m_spans;
-    }
-
-private:
-    void endSpan() {
-        if (!m_span.text.isEmpty())
-            m_spans.append(m_span);
-        m_span.text.clear();
-    }
-
-    bool readEscape() {
-        const bool hasNext = m_at + 1 < m_text.size();
-        if (m_text[m_at] != u'\\' || !hasNext || !(m_text[m_at + 1].isPunct() || m_text[m_at + 1].isSymbol()))
-            return false;
-        m_span.text += m_text[m_at + 1];
-        m_at += 2;
-        return true;
-    }
-
-    bool readCode() {
-        if (m_text[m_at] != u'`')
-            return false;
-        const qsizetype ticks = runLength(m_text, m_at);
-        const qsizetype end = m_text.indexOf(QString(ticks, u'`'), m_at + ticks);
-        if (end < 0)
-            return false;
-        endSpan();
-        Span code = m_span;
-        code.text = m_text.sliced(m_at + ticks, end - m_at - ticks);
-        if (ticks > 1)
-            code.text = code.text.trimmed();
-        code.isCode = true;
-        m_spans.append(code);
-        m_at = end + ticks;
-        return true;
-    }
-
-    bool readLinkEdge() {
-        static const QRegularExpression link(uR"(\[((?:`[^`]*`|[^\]\[`])+)\]\(([^) ]+)\))"_s);
-        if (m_at == m_linkTextEnd) {
-            endSpan();
-            m_at += m_span.link.size() + "]()"_L1.size();
-            m_span.link.clear();
-            return true;
+    void enterBlock(MD_BLOCKTYPE type, const void* detail) {
+        if (type == MD_BLOCK_UL) {
+            m_nextNumbers.emplace_back();
+        } else if (type == MD_BLOCK_OL) {
+            m_nextNumbers.emplace_back(static_cast<const MD_BLOCK_OL_DETAIL*>(detail)->start);
+        } else if (type == MD_BLOCK_LI) {
+            auto& number = m_nextNumbers.last();
+            begin(Kind::Item).marker = number ? u"%1."_s.arg((*number)++) : u"-"_s;
+        } else if (type == MD_BLOCK_H) {
+            begin(Kind::Heading).level = static_cast<int>(static_cast<const MD_BLOCK_H_DETAIL*>(detail)->level);
+        } else if (type == MD_BLOCK_CODE) {
+            begin(Kind::Code);
+        } else if (type == MD_BLOCK_TABLE) {
+            begin(Kind::Table);
+        } else if (type == MD_BLOCK_TR) {
+            m_blocks.last().rows.emplace_back();
+        } else if (type == MD_BLOCK_TH || type == MD_BLOCK_TD) {
+            m_text = &m_blocks.last().rows.last().emplace_back();
         }
-        if (m_text[m_at] != u'[')
-            return false;
-        const auto match =
-            link.match(m_text, m_at, QRegularExpression::NormalMatch, QRegularExpression::AnchorAtOffsetMatchOption);
-        if (!match.hasMatch())
-            return false;
-        endSpan();
-        m_span.link = match.captured(2);
-        m_linkTextEnd = match.capturedEnd(1);
-        ++m_at;
-        return true;
     }
 
-    bool readEmphasisEdge() {
-        if (m_text[m_at] != u'*')
-            return false;
-        const qsizetype stars = std::min<qsizetype>(runLength(m_text, m_at), 2);
-        bool& isOn = stars == 2 ? m_span.isStrong : m_span.isEmphasized;
-        if (isOn ? m_text[m_at - 1].isSpace() : !opensEmphasis(stars))
-            return false;
-        endSpan();
-        isOn = !isOn;
-        m_at += stars;
-        return true;
+    void leaveBlock(MD_BLOCKTYPE type) {
+        if (type == MD_BLOCK_UL || type == MD_BLOCK_OL)
+            m_nextNumbers.removeLast();
+        else if (type == MD_BLOCK_CODE)
+            *m_text = {{plainText(*m_text).section(u'\n', 0, -2)}}; // The last line ends with a line break, too.
+        m_text = nullptr;
     }
 
-    [[nodiscard]] bool opensEmphasis(qsizetype stars) const {
-        const qsizetype first = m_at + stars;
-        const bool followsWord = m_at > 0 && m_text[m_at - 1].isLetterOrNumber();
-        return !followsWord && m_text.indexOf(QString(stars, u'*'), first + 1) > 0 && !m_text[first].isSpace();
+    void enterSpan(MD_SPANTYPE type, const void* detail) {
+        Span style = m_styles.last();
+        style.isCode = type == MD_SPAN_CODE;
+        style.isEmphasized = style.isEmphasized || type == MD_SPAN_EM;
+        style.isStrong = style.isStrong || type == MD_SPAN_STRONG;
+        if (type == MD_SPAN_A)
+            style.link = textOfAttribute(static_cast<const MD_SPAN_A_DETAIL*>(detail)->href);
+        else if (type == MD_SPAN_IMG && m_text == nullptr)
+            begin(Kind::Picture).file = textOfAttribute(static_cast<const MD_SPAN_IMG_DETAIL*>(detail)->src);
+        m_styles.append(style);
+        m_continuesSpan = false;
     }
 
-    QString m_text;
-    qsizetype m_at = 0;
-    qsizetype m_linkTextEnd = -1;
-    Span m_span;
-    RichText m_spans;
-};
+    void leaveSpan(MD_SPANTYPE type) {
+        m_styles.removeLast();
+        m_continuesSpan = false;
+        if (type == MD_SPAN_IMG && m_blocks.last().kind == Kind::Picture)
+            m_text = nullptr;
+    }
 
-RichText spansOf(const QString& text) {
-    return SpanReader(text).read();
-}
-
-QList<RichText> cellsOf(const QString& row) {
-    static const QRegularExpression border(uR"((?<!\\)\|)"_s);
-    QStringList texts = row.split(border).sliced(1);
-    if (texts.last().isEmpty())
-        texts.removeLast();
-    QList<RichText> cells;
-    for (QString& text : texts)
-        cells.append(spansOf(text.replace(u"\\|"_s, u"|"_s).trimmed()));
-    return cells;
-}
-
-/// Turns lines into blocks.
-class BlockReader {
-public:
-    explicit BlockReader(const QString& markdown)
-        : m_lines(QString(markdown).remove(u'\r').split(u'\n')) {}
-
-    QList<Block> read() {
-        while (m_next < m_lines.size())
-            readLine(m_lines[m_next++]);
-        endText();
-        return m_blocks;
+    void addText(MD_TEXTTYPE type, QString text) {
+        const bool isBreak = type == MD_TEXT_BR || type == MD_TEXT_SOFTBR;
+        if (m_text == nullptr && isBreak)
+            return;
+        if (m_text == nullptr)
+            begin(Kind::Paragraph);
+        if (m_styles.last().isCode && m_blocks.last().kind == Kind::Table)
+            text.replace(u"\\|"_s, u"|"_s); // Unlike GitHub, md4c keeps this backslash.
+        if (!std::exchange(m_continuesSpan, true) || m_text->isEmpty())
+            m_text->append(m_styles.last());
+        m_text->last().text += isBreak ? u" "_s : text;
     }
 
 private:
     using Kind = Block::Kind;
 
-    void readLine(const QString& whole) {
-        static const QRegularExpression heading(uR"(^(#{1,6}) +(.*))"_s);
-        static const QRegularExpression item(uR"(^([-*]|\d+\.) +(.*))"_s);
-        static const QRegularExpression picture(uR"(^!\[(.*)\]\(([^) ]+)\)$)"_s);
-        const QString line = whole.trimmed();
-        if (line.isEmpty())
-            return endText();
-        const qsizetype indent = whole.indexOf(line.front());
-        if (line.startsWith(u"```")) {
-            begin(Kind::Code, indent).text = {{readCode(indent)}};
-        } else if (line.startsWith(u'|')) {
-            begin(Kind::Table, indent).rows = readRows(line);
-        } else if (const auto title = heading.match(line); title.hasMatch()) {
-            Block& block = begin(Kind::Heading, indent);
-            block.level = static_cast<int>(title.capturedLength(1));
-            block.text = spansOf(title.captured(2));
-        } else if (const auto shown = picture.match(line); shown.hasMatch()) {
-            Block& block = begin(Kind::Picture, indent);
-            block.text = spansOf(shown.captured(1));
-            block.file = shown.captured(2);
-        } else if (const auto entry = item.match(line); entry.hasMatch() && mayBeginItem(entry.captured(1))) {
-            Block& block = begin(Kind::Item, indent);
-            ++block.level;
-            block.marker = line.front().isDigit() ? entry.captured(1) : u"-"_s;
-            m_itemIndents.append(indent + entry.capturedStart(2));
-            m_text.append(entry.captured(2));
-        } else {
-            if (m_text.isEmpty())
-                begin(Kind::Paragraph, indent);
-            m_text.append(line);
-        }
+    Block& begin(Kind kind) {
+        Block& block = m_blocks.emplace_back(Block{.kind = kind, .level = static_cast<int>(m_nextNumbers.size())});
+        m_text = &block.text;
+        return block;
     }
 
-    /// A line of a paragraph can begin with a number that ends a sentence.
-    [[nodiscard]] bool mayBeginItem(const QString& marker) const {
-        return m_text.isEmpty() || !m_itemIndents.isEmpty() || !marker.front().isDigit() || marker == u"1.";
-    }
-
-    Block& begin(Kind kind, qsizetype indent) {
-        endText();
-        while (!m_itemIndents.isEmpty() && indent < m_itemIndents.last())
-            m_itemIndents.removeLast();
-        return m_blocks.emplace_back(Block{.kind = kind, .level = static_cast<int>(m_itemIndents.size())});
-    }
-
-    void endText() {
-        if (!m_text.isEmpty())
-            m_blocks.last().text = spansOf(m_text.join(u' '));
-        m_text.clear();
-    }
-
-    QString readCode(qsizetype indent) {
-        QStringList code;
-        for (; m_next < m_lines.size() && m_lines[m_next].trimmed() != u"```"; ++m_next)
-            code.append(m_lines[m_next].mid(indent));
-        ++m_next;
-        return code.join(u'\n');
-    }
-
-    QList<QList<RichText>> readRows(const QString& head) {
-        QList<QList<RichText>> rows{cellsOf(head)};
-        ++m_next; // The line beneath the head has only dashes.
-        for (; m_next < m_lines.size() && m_lines[m_next].trimmed().startsWith(u'|'); ++m_next) {
-            rows.append(cellsOf(m_lines[m_next].trimmed()));
-            rows.last().resize(rows.first().size());
-        }
-        return rows;
-    }
-
-    QStringList m_lines;
-    qsizetype m_next = 0;
     QList<Block> m_blocks;
-    QStringList m_text;             ///< The lines of the last paragraph or item, until it ends.
-    QList<qsizetype> m_itemIndents; ///< The column at which the text of each surrounding item begins.
+    RichText* m_text = nullptr;   ///< The next text belongs here. If it is null, that text begins a paragraph.
+    bool m_continuesSpan = false; ///< The style has not changed since the last text.
+    QList<Span> m_styles{Span()}; ///< The style of each surrounding span, without a text.
+    QList<std::optional<unsigned>> m_nextNumbers; ///< The next item's number in each surrounding list, if it has any.
 };
 
 } // namespace
 
 QList<Block> parseMarkdown(const QString& markdown) {
-    return BlockReader(markdown).read();
+    MD_PARSER parser{};
+    parser.flags = MD_FLAG_TABLES | MD_FLAG_NOHTML;
+    parser.enter_block = [](MD_BLOCKTYPE type, void* detail, void* builder) {
+        static_cast<BlockBuilder*>(builder)->enterBlock(type, detail);
+        return 0;
+    };
+    parser.leave_block = [](MD_BLOCKTYPE type, void*, void* builder) {
+        static_cast<BlockBuilder*>(builder)->leaveBlock(type);
+        return 0;
+    };
+    parser.enter_span = [](MD_SPANTYPE type, void* detail, void* builder) {
+        static_cast<BlockBuilder*>(builder)->enterSpan(type, detail);
+        return 0;
+    };
+    parser.leave_span = [](MD_SPANTYPE type, void*, void* builder) {
+        static_cast<BlockBuilder*>(builder)->leaveSpan(type);
+        return 0;
+    };
+    parser.text = [](MD_TEXTTYPE type, const MD_CHAR* text, MD_SIZE size, void* builder) {
+        static_cast<BlockBuilder*>(builder)->addText(type, QString::fromUtf8(text, size));
+        return 0;
+    };
+    const QByteArray utf8 = markdown.toUtf8();
+    BlockBuilder builder;
+    ::md_parse(utf8.constData(), static_cast<MD_SIZE>(utf8.size()), &parser, &builder);
+    return builder.blocks();
 }
 
 QString plainText(const RichText& text) {

@@ -13,7 +13,7 @@ struct DiffLine {
     QString left, right;
     bool operator==(const DiffLine&) const = default;
 };
-/// `left` is the earlier one. Of texts beyond some ten thousand lines only the beginning and the end are told apart.
+/// `left` is the earlier one.
 QList<DiffLine> sideBySide(const QString& left, const QString& right);
 
 } // namespace models::registry

@@ -18,7 +18,7 @@ class System:
     os_release: str
     glibc: str
     rdkafka: str  # The version that apt offers.
-    has_jsoncons: bool = False
+    has_headers: bool = False  # It offers jsoncons, and a dtl that is new enough.
     mirrors: str = "Ubuntu http://mirror.example/ubuntu/"  # The origin and the address of each package source.
     installed_rdkafka: str = ""
     gcc: str = "c++ (conda-forge gcc 16.2.0-7) 16.2.0"
@@ -61,11 +61,12 @@ STAND_INS = {
     "cmake": 'case $1 in --version) echo cmake version 4.4.0;; -S) grep -q upstream "$2/CMakeLists.txt";; esac',
     "pkg-config": '[ -z "$PKG_CONFIG_PATH" ] && [ -n "$INSTALLED_RDKAFKA" ] && echo "$INSTALLED_RDKAFKA"',
     "dpkg-query": '[ "$3" = librdkafka-dev ] && [ -n "$INSTALLED_RDKAFKA" ] && echo install ok installed',
-    "dpkg-deb": """cd "$3" && mkdir -p usr/include/jsoncons usr/include/jsoncons_ext usr/share/doc/libjsoncons-dev &&
-        touch usr/share/doc/libjsoncons-dev/copyright""",
+    "dpkg-deb": """cd "$3" && mkdir -p usr/include/jsoncons usr/include/jsoncons_ext usr/include/dtl &&
+        mkdir -p usr/share/doc/lib${3##*/}-dev && touch usr/share/doc/lib${3##*/}-dev/copyright""",
     "apt-cache": """case "$*" in
         'policy librdkafka-dev') printf 'librdkafka-dev:\\n  Installed: (none)\\n  Candidate: %s\\n' "$RDKAFKA";;
-        'show libjsoncons-dev') [ "$HAS_JSONCONS" = True ];;
+        'policy libjsoncons-dev') [ "$HAS_HEADERS" = False ] || echo Candidate: 1.3.2-1;;
+        'policy libdtl-dev') [ "$HAS_HEADERS" = False ] && echo Candidate: 1.20-1 || echo Candidate: 1.21-1;;
         *) exit 100;;
     esac""",
     # As on a new machine, apt knows no package source until it has been updated.
@@ -75,6 +76,7 @@ STAND_INS = {
         *sourcelist*update) cat apt/sources.list >>"$CALLS"; ! grep -q outdated.example apt/sources.list;;
         *'source --download-only librdkafka') cp "$TARBALL" .; touch "${TARBALL##*/}.asc" librdkafka_2.13.0-1.debian.tar.xz;;
         *'download libjsoncons-dev') touch libjsoncons-dev_1.3.2-1_all.deb;;
+        *'download libdtl-dev') touch libdtl-dev_1.21-1_all.deb;;
         '-qq install '*--no-remove*) [ "$TROUBLE" != conflict ];;
         '-qq install '*) ;;
         *) exit 100;;
@@ -93,7 +95,7 @@ class Setup:
                 "PATH": f"{folder}/bin:{os.environ['PATH']}", "OS_RELEASE": f"{folder}/os-release",
                 "CALLS": f"{folder}/calls", "TARBALL": f"{folder}/librdkafka_2.13.0.orig.tar.gz", "GLIBC": system.glibc,
                 "RDKAFKA": system.rdkafka, "INSTALLED_RDKAFKA": system.installed_rdkafka, "MIRRORS": system.mirrors,
-                "HAS_JSONCONS": str(system.has_jsoncons), "TROUBLE": system.trouble, "GCC": system.gcc}
+                "HAS_HEADERS": str(system.has_headers), "TROUBLE": system.trouble, "GCC": system.gcc}
             done = subprocess.run(["bash", folder / "app/setup"], env=environment, text=True, check=False,
                                   stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
             self.code, self.output = done.returncode, done.stdout
@@ -122,9 +124,10 @@ class Setup:
 
 
 def sources(distribution, suite, mirror=None):
-    """The lines with which librdkafka and then jsoncons are fetched."""
+    """The lines with which librdkafka, jsoncons and dtl are fetched."""
     keyring = f"[signed-by=/usr/share/keyrings/{distribution}-archive-keyring.gpg]"
-    return [f"{kind} {keyring} {mirror or f'http://mirror.example/{distribution}/'} {suite}" for kind in ("deb-src", "deb")]
+    address = mirror or f"http://mirror.example/{distribution}/"
+    return [f"{kind} {keyring} {address} {suite}" for kind in ("deb-src", "deb", "deb")]
 
 
 class SetupTest(unittest.TestCase):
@@ -157,14 +160,15 @@ class SetupTest(unittest.TestCase):
                 setup = self.succeed(system)
                 self.assertEqual(setup.sources, expected)
                 self.assertTrue(setup.builds_rdkafka)
-                self.assertEqual(setup.installed & {"librdkafka-dev", "libjsoncons-dev", "qt6-base-dev"}, {"qt6-base-dev"})
+                self.assertEqual(setup.installed & {"librdkafka-dev", "libjsoncons-dev", "libdtl-dev", "qt6-base-dev"},
+                                 {"qt6-base-dev"})
 
     def test_a_new_enough_librdkafka_is_installed(self):
         for system in DEBIAN_13, DEBIAN_TESTING, UBUNTU_26, replace(UBUNTU_26, rdkafka="1:2.6.1-1"):
             with self.subTest(system):
                 setup = self.succeed(system)
                 self.assertEqual((setup.sources, setup.builds_rdkafka), ([], False))
-                self.assertLessEqual({"librdkafka-dev", "libjsoncons-dev", "qt6-base-dev"}, setup.installed)
+                self.assertLessEqual({"librdkafka-dev", "libjsoncons-dev", "libdtl-dev", "qt6-base-dev"}, setup.installed)
 
     def test_an_installed_librdkafka_is_used_only_if_it_is_new_enough(self):
         self.assertFalse(self.succeed(replace(UBUNTU_24, installed_rdkafka="2.11.0")).builds_rdkafka)

@@ -22,7 +22,10 @@ private slots:
   "fields": [
     {
       "name": "a",
-      "type": ["null", "int"],
+      "type": [
+        "null",
+        "int"
+      ],
       "default": 9007199254740993
     },
     {
@@ -47,6 +50,23 @@ private slots:
         for (const auto& line : sideBySide(u"a\nb"_s, u"a\nb"_s))
             QCOMPARE(line.state, State::Same);
         QCOMPARE(sideBySide(u"a\nb"_s, u"b"_s).first().state, State::Removed);
+    }
+
+    void longSchemasKeepEveryLine() {
+        QStringList before, after;
+        for (int field = 0; field < 4000; ++field) {
+            before << u"old %1"_s.arg(field);
+            after << (field % 2 == 0 ? before.last() : u"new %1"_s.arg(field));
+        }
+        QStringList left, right;
+        for (const auto& line : sideBySide(before.join(u'\n'), after.join(u'\n'))) {
+            if (line.state != State::Added)
+                left << line.left;
+            if (line.state != State::Removed)
+                right << line.right;
+        }
+        QCOMPARE(left, before);
+        QCOMPARE(right, after);
     }
 
     void aSubjectTellsItsTopic() {
