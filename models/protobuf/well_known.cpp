@@ -50,6 +50,8 @@ std::string wellKnownProto(std::string_view path) {
     if (path == "confluent/type/decimal.proto")
         return syntax +
                "package confluent.type; message Decimal { bytes value = 1; uint32 precision = 2; int32 scale = 3; }";
+    if (path == "confluent/type/variant.proto")
+        return syntax + "package confluent.type; message Variant { bytes metadata = 1; bytes value = 2; }";
     if (path == "confluent/meta.proto")
         return syntax + "package confluent; message Meta { string doc = 1; map<string, string> params = 2; repeated "
                         "string tags = 3; }";

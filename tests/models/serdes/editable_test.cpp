@@ -252,6 +252,15 @@ private slots:
         QCOMPARE(*made, framed(QByteArray("\x00\x0a\x08\x0a\x02\x30\x39\x10\x05\x18\x01", 11)));
     }
 
+    void protobufKnowsConfluentsVariant() {
+        const auto schema =
+            parseProtobuf({QStringLiteral("v.proto"), "syntax = \"proto3\"; import \"confluent/type/variant.proto\"; "
+                                                      "message V { confluent.type.Variant data = 1; }"});
+        QVERIFY(schema.has_value());
+        const auto was = openWith(*schema, framed(QByteArray("\x00\x0a\x06\x0a\x01\x01\x12\x01\x04", 9)));
+        QCOMPARE(jsonOf(was.value()), std::string(R"({"data":{"metadata":"AQ==","value":"BA=="}})"));
+    }
+
     void messagePackWidensWhatDoesNotFit() {
         const auto was = openWith(nullptr, QByteArray("\x81\xa2\x61\x62\xca\x3f\xc0\x00\x00", 9));
         QCOMPARE(jsonOf(was.value()), std::string("{\"ab\":1.5}"));
