@@ -114,18 +114,36 @@ QList<Burst> mergedBursts(const QList<Burst>& bursts) {
     return merged;
 }
 
-QStringList clientIdsOf(const QList<const Member*>& members) {
+QString memberNameOf(const Member* member) {
+    return member->instanceId.isEmpty() ? member->clientId : member->instanceId;
+}
+
+QString clientIdOfMember(const Member* member) {
+    return member->clientId;
+}
+
+QStringList distinctIds(const QList<const Member*>& members, QString (*idOf)(const Member*)) {
     QStringList ids;
     for (const Member* member : members)
-        ids.append(member->instanceId.isEmpty() ? member->clientId : member->instanceId);
+        ids.append(idOf(member));
     ids.sort();
     ids.removeDuplicates();
     return ids;
 }
 
 QString namesText(const QList<const Member*>& members) {
-    const QStringList ids = clientIdsOf(members);
+    const QStringList ids = distinctIds(members, memberNameOf);
     return ids.size() == 1 ? ids.first() : Text::tr("%1 and %2 more").arg(ids.value(0)).arg(ids.size() - 1);
+}
+
+QString replacementText(const Burst& burst) {
+    const auto stays = [&burst](QString (*idOf)(const Member*)) {
+        return distinctIds(burst.left, idOf) == distinctIds(burst.joined, idOf);
+    };
+    if (!stays(memberNameOf))
+        return Text::tr("%1 left, and %2 joined.").arg(namesText(burst.left), namesText(burst.joined));
+    return stays(clientIdOfMember) ? Text::tr("The client IDs stayed the same.")
+                                   : Text::tr("The instance IDs stayed the same, and the client IDs changed.");
 }
 
 /// Whether most of these members each came to read a backlog and caught up, as a job does. Only recent runs are known.
@@ -177,9 +195,7 @@ void describeReplacement(const Burst& burst, const timeline::GroupState& group, 
         event.clause = Text::tr("a member joined and left again");
         return;
     }
-    event.detail = clientIdsOf(burst.left) == clientIdsOf(burst.joined)
-                       ? Text::tr("The client IDs stayed the same.")
-                       : Text::tr("%1 left, and %2 joined.").arg(namesText(burst.left), namesText(burst.joined));
+    event.detail = replacementText(burst);
     const bool isWhole = left > 0 && left == burst.membersBefore && joined > 0;
     event.isReplacement = isWhole || left == joined;
     if (!event.isReplacement) {

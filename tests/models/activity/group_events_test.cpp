@@ -63,6 +63,19 @@ private slots:
         QCOMPARE(event.detail, u"v41-1 and 2 more left, and v42-1 and 2 more joined."_s);
     }
 
+    void aStaticMemberWithANewClientIdIsToldApart() {
+        const auto detailWith = [](const QString& newClientId) {
+            GroupState group;
+            addMember(group, u"v41"_s, 0, 100);
+            addMember(group, u"v42"_s, 101, 0);
+            group.departed.first().instanceId = group.members.first().instanceId = u"pod-0"_s;
+            group.members.first().clientId = newClientId;
+            return models::activity::changesOf(group).value(0).detail;
+        };
+        QCOMPARE(detailWith(u"v41"_s), u"The client IDs stayed the same."_s);
+        QCOMPARE(detailWith(u"v42"_s), u"The instance IDs stayed the same, and the client IDs changed."_s);
+    }
+
     void twoDeploymentsStayApart() {
         GroupState group;
         addMember(group, u"v41"_s, 0, 100);
