@@ -1,5 +1,7 @@
 #include "ui/shell/desktop_notifier.h"
 
+#include "ui/shell/activation_token.h"
+
 #include <QApplication>
 #include <QSystemTrayIcon>
 #ifdef QT_DBUS_LIB
@@ -35,6 +37,8 @@ void DesktopNotifier::tell(const QString& id, const QString& title, const QStrin
     }
     if (!m_listening) {
         m_listening = true;
+        bus.connect(kService, kPath, kService, QStringLiteral("ActivationToken"), this,
+                    SLOT(tokenGiven(uint, QString)));
         bus.connect(kService, kPath, kService, QStringLiteral("ActionInvoked"), this, SLOT(actionInvoked(uint, QString)));
         bus.connect(kService, kPath, kService, QStringLiteral("NotificationClosed"), this, SLOT(closed(uint, uint)));
     }
@@ -80,6 +84,12 @@ void DesktopNotifier::notifyViaTray(const QString& title, const QString& text, b
     m_trayOpened = opened;
     m_tray->show();
     m_tray->showMessage(title, text, urgent ? QSystemTrayIcon::Warning : QSystemTrayIcon::Information);
+}
+
+/// The service sends the token before the action. Other programs' notifications come here too.
+void DesktopNotifier::tokenGiven(uint number, const QString& token) {
+    if (m_shown.contains(number))
+        useActivationToken(token.toUtf8());
 }
 
 void DesktopNotifier::actionInvoked(uint number, const QString&) {

@@ -21,6 +21,7 @@ public:
     static QString escaped(const QString& text);
 
 private slots:
+    void tokenGiven(uint number, const QString& token);
     void actionInvoked(uint number, const QString& action);
     void closed(uint number, uint reason);
 

@@ -50,7 +50,7 @@ bool SingleInstance::isFirst() {
     return static_cast<bool>(m_lock);
 }
 
-bool SingleInstance::handOver(const QString& text) {
+bool SingleInstance::handOver(const QString& text, const QByteArray& activationToken) {
     QElapsedTimer since;
     since.start();
     QLocalSocket socket;
@@ -63,7 +63,7 @@ bool SingleInstance::handOver(const QString& text) {
         if (!isOurs(socket))
             return false;
         platform::allowOthersInFront();
-        socket.write(text.toUtf8() + '\n');
+        socket.write(text.toUtf8() + '\t' + activationToken.simplified() + '\n');
         // Only an answer counts: a process that hangs does not take the start of another away.
         return socket.waitForBytesWritten(kWaitTimeoutMs) && socket.waitForReadyRead(kWaitTimeoutMs) &&
                socket.readAll().startsWith("ok");
@@ -89,10 +89,11 @@ void SingleInstance::listen() {
                         socket->abort();
                     return;
                 }
-                const QString text = QString::fromUtf8(socket->readLine(kLinkBytesMax)).trimmed();
+                const QByteArrayList parts = socket->readLine(kLinkBytesMax).split('\t');
                 socket->write("ok\n");
                 socket->flush();
-                emit received(text);
+                useActivationToken(parts.value(1).trimmed());
+                emit received(QString::fromUtf8(parts.first()).trimmed());
             };
             connect(socket, &QLocalSocket::readyRead, this, read);
             read(); // what came before anybody listened

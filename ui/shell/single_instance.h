@@ -3,6 +3,7 @@
 // profile's own directory, and only a process of the same user is spoken to.
 
 #include "embedded-broker/platform/socket.h"
+#include "ui/shell/activation_token.h"
 
 #include <QObject>
 
@@ -21,7 +22,7 @@ public:
 
     /// True when another process has this profile and took `text` (a Location, may be empty). One that hangs is waited
     /// for some seconds; then this is a program of its own, which nobody hands over to.
-    bool handOver(const QString& text);
+    bool handOver(const QString& text, const QByteArray& activationToken = qgetenv(kActivationTokenVariable));
     /// Becomes the one that others hand over to.
     void listen();
     /// Nobody is handed over to any more.

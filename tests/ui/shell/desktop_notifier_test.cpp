@@ -77,6 +77,27 @@ private slots:
         QTRY_COMPARE_WITH_TIMEOUT(m_service.told.size(), 3, 10'000);
         QCOMPARE(m_service.told.last().value(1).toUInt(), 0u);
     }
+
+    void theTokenOfAClickReachesQt() {
+        m_service.told.clear();
+        DesktopNotifier notifier;
+        QByteArray token;
+        notifier.tell(QStringLiteral("c-1/billing"), QStringLiteral("billing is behind"), {}, true,
+                      [&token] { token = qgetenv("XDG_ACTIVATION_TOKEN"); });
+        const auto send = [](const char* name, uint number, const char* text) {
+            auto message = QDBusMessage::createSignal(kPath, kName, QLatin1String(name));
+            message << number << QString::fromLatin1(text);
+            QDBusConnection(QStringLiteral("service")).send(message);
+        };
+        const auto click = [&] {
+            send("ActivationToken", 41, "ours");
+            send("ActivationToken", 7, "theirs");
+            send("ActionInvoked", 41, "default");
+            return !token.isEmpty();
+        };
+        QTRY_VERIFY_WITH_TIMEOUT(click(), 10'000);
+        QCOMPARE(token, QByteArray("ours"));
+    }
 };
 
 SAMSA_TEST(DesktopNotifierTest)

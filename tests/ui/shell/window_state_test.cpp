@@ -111,11 +111,14 @@ private slots:
         QSignalSpy received(&first, &SingleInstance::received);
         bool taken = false;
         // The second is another process: here another thread, since it waits.
-        std::thread second([&] { taken = SingleInstance(dir.path()).handOver(QStringLiteral("samsa:a/b")); });
+        std::thread second(
+            [&] { taken = SingleInstance(dir.path()).handOver(QStringLiteral("samsa:a/b"), "token-1"); });
         QTRY_COMPARE(received.size(), 1);
         second.join();
         QVERIFY(taken);
         QCOMPARE(received[0][0].toString(), QStringLiteral("samsa:a/b"));
+        QCOMPARE(qgetenv("XDG_ACTIVATION_TOKEN"), QByteArray("token-1"));
+        qunsetenv("XDG_ACTIVATION_TOKEN");
     }
 };
 
