@@ -5,6 +5,7 @@
 #include "models/base/reason.h"
 #include "models/base/task.h"
 #include "models/client/cluster_handle.h"
+#include "models/client/partitioner.h"
 #include "models/client/platform_settings.h"
 #include "models/client/registry_settings.h"
 #include "models/client/route_settings.h"
@@ -241,6 +242,18 @@ PropertyValidity judge(const QString& name, const QString& value) {
     }
 }
 
+namespace {
+
+std::int32_t placeAsKafkaJs(const rd_kafka_topic_t* topic, const void* key, std::size_t keyBytes,
+                            std::int32_t partitionCount, void* topicOpaque, void* messageOpaque) {
+    if (key == nullptr)
+        return rd_kafka_msg_partitioner_random(topic, key, keyBytes, partitionCount, topicOpaque, messageOpaque);
+    const auto bytes = QByteArray::fromRawData(static_cast<const char*>(key), static_cast<qsizetype>(keyBytes));
+    return partitionOfKey(Partitioner::KafkaJs, bytes, partitionCount);
+}
+
+} // namespace
+
 Result<Conf> makeConf(const ClientConfig& config, const QMap<QString, QString>& extra) {
     Conf conf(rd_kafka_conf_new());
     auto source = TRY(tokenSourceOf(config));
@@ -277,6 +290,13 @@ Result<Conf> makeConf(const ClientConfig& config, const QMap<QString, QString>& 
                     ErrorCode::Invalid, it.key(),
                     Reason::tr(
                         "it can contain only letters, digits and . _ / @ : + - because it is passed to a shell"));
+            if (it.key() == u"partitioner" && it.value().trimmed() == settingOf(Partitioner::KafkaJs)) {
+                // Any setting of a topic makes the configuration that takes the function.
+                TRY(set(it.key(), settingOf(Partitioner::Murmur2)));
+                rd_kafka_topic_conf_set_partitioner_cb(rd_kafka_conf_get_default_topic_conf(conf.get()),
+                                                       placeAsKafkaJs);
+                continue;
+            }
             TRY(set(it.key(), it.value()));
         }
     if (const QByteArray& ciphers = conf.companion->tlsLimits.ciphers; !ciphers.isEmpty())

@@ -1,10 +1,38 @@
 #include "models/client/partitioner.h"
 
+#include <algorithm>
 #include <librdkafka/rdkafka.h>
 
 namespace models::client {
+namespace {
+
+/// This murmur2 has two mistakes: it multiplies JavaScript's numbers, which round the low bits away, and it mixes an
+/// incomplete last word in twice.
+quint32 legacyKafkaJsHash(const QByteArray& key) {
+    const auto scrambled = [](quint32 number) {
+        constexpr double kFactor = 0x5bd1e995;
+        return static_cast<quint32>(static_cast<qint64>(static_cast<qint32>(number) * kFactor));
+    };
+    quint32 hash = 0x9747b28cU ^ static_cast<quint32>(key.size());
+    quint32 word = 0;
+    for (qsizetype at = 0; at < key.size(); at += 4) {
+        word = 0;
+        for (qsizetype i = at; i < std::min(at + 4, key.size()); ++i)
+            word |= quint32{static_cast<quint8>(key.at(i))} << (8 * (i - at));
+        const quint32 mixed = scrambled(word);
+        hash = scrambled(hash) ^ scrambled(mixed ^ (mixed >> 24));
+    }
+    if (key.size() % 4 != 0)
+        hash = scrambled(hash ^ word);
+    hash = scrambled(hash ^ (hash >> 13));
+    return hash ^ (hash >> 15);
+}
+
+} // namespace
 
 int partitionOfKey(Partitioner partitioner, const QByteArray& key, int partitionCount) {
+    if (partitioner == Partitioner::KafkaJs)
+        return static_cast<int>(legacyKafkaJsHash(key) & 0x7fffffffU) % partitionCount;
     // Unlike their "_random" variants, these functions never look at the topic.
     const auto choose = partitioner == Partitioner::Murmur2 ? rd_kafka_msg_partitioner_murmur2
                         : partitioner == Partitioner::Crc32 ? rd_kafka_msg_partitioner_consistent
@@ -28,6 +56,8 @@ QString settingOf(Partitioner partitioner) {
         return QStringLiteral("consistent_random");
     case Partitioner::Fnv1a:
         return QStringLiteral("fnv1a_random");
+    case Partitioner::KafkaJs:
+        return QStringLiteral("kafkajs");
     }
     return {};
 }
@@ -40,6 +70,8 @@ QString nameOf(Partitioner partitioner) {
         return QStringLiteral("CRC32");
     case Partitioner::Fnv1a:
         return QStringLiteral("FNV-1a");
+    case Partitioner::KafkaJs:
+        return QStringLiteral("KafkaJS");
     }
     return {};
 }

@@ -276,9 +276,9 @@ QList<SendOption> deliveryOptions() {
          .scope = Scope::Preference,
          .binding = bindings::flag(&CopyOptions::schemaIds, SchemaIds::Keep),
          .isInTemplates = true},
-        {.usage = u"--partitioner murmur2|crc32|fnv1a"_s,
-         .help = Text::tr("The hash of Java, librdkafka or Sarama. The default is the one that the topic's keys show, "
-                          "or else murmur2."),
+        {.usage = u"--partitioner murmur2|crc32|fnv1a|kafkajs"_s,
+         .help = Text::tr("The hash of Java, librdkafka, Sarama or KafkaJS's LegacyPartitioner. The default is the "
+                          "one that the topic's keys show, or else murmur2."),
          .commands = kAllCommands,
          .scope = Scope::Effect,
          .binding = bindings::partitioner(),

@@ -12,7 +12,9 @@ QString partitionerAdvice(const Transfer& transfer, std::optional<client::Partit
     if (fitting && transfer.key)
         advice << Text::tr("That partitioner puts this key in partition %1.")
                       .arg(client::partitionOfKey(*fitting, *transfer.key, partitionCount));
-    if (fitting)
+    if (fitting == client::Partitioner::KafkaJs) // librdkafka has no setting for it.
+        advice << Text::tr("To follow it, choose that partitioner (--partitioner %1).").arg(client::toId(*fitting));
+    else if (fitting)
         advice << Text::tr(
                       "To follow it, choose that partitioner (--partitioner %1), or set partitioner=%2 in the target's "
                       "client properties.")

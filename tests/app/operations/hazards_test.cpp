@@ -178,6 +178,22 @@ private slots:
         QCOMPARE(messages.first().partition, partitionOfKey(Partitioner::Crc32, key, kHazardPartitions));
     }
 
+    void aKeyJoinsItsValuesUnderKafkaJs_data() { addRows(tests::sendingDoors()); }
+    void aKeyJoinsItsValuesUnderKafkaJs() {
+        auto stored = manyKeys(-1);
+        for (auto& each : stored)
+            each.partition = partitionOfKey(Partitioner::KafkaJs, *each.key, kHazardPartitions);
+        QVERIFY(fillCompacted(stored));
+        const Record moved = *std::ranges::find_if(stored, [](const Record& each) {
+            return each.partition != partitionOfKey(Partitioner::Murmur2, *each.key, kHazardPartitions);
+        });
+        const auto outcome = send(messageOf(*moved.key, "new"));
+        VERIFY_SUCCEEDS(outcome);
+        const auto messages = arrived();
+        QCOMPARE(messages.size(), 1);
+        QCOMPARE(messages.first().partition, moved.partition);
+    }
+
     void aTombstoneFindsItsKeyInAnyPartition_data() { addTombstoneRows(true); }
     void aTombstoneFindsItsKeyInAnyPartition() {
         const int partition = unusualPartitionOf("C-1");

@@ -169,6 +169,15 @@ private slots:
         QCOMPARE(client::partitionOfKey(Partitioner::Murmur2, "abc", 1000), 479'470'107 % 1000);
         QCOMPARE(client::partitionOfKey(Partitioner::Crc32, "abc", 1000), 0x352441c2 % 1000);
         QCOMPARE(client::partitionOfKey(Partitioner::Fnv1a, "abc", 1000), 0x1a47e90b % 1000);
+        // KafkaJS 2.2.4 has computed these.
+        const auto legacy = [](const QByteArray& key) {
+            return client::partitionOfKey(Partitioner::KafkaJs, key, 0x7fffffff);
+        };
+        QCOMPARE(legacy(""), 275'646'684);
+        QCOMPARE(legacy("abc"), 1'545'667'907);
+        QCOMPARE(legacy("order-42"), 170'117'445);
+        QCOMPARE(legacy("käse-über-9"), 931'175'681);
+        QVERIFY(detectPartitioner(keysPlacedBy(Partitioner::KafkaJs)).partitioner == Partitioner::KafkaJs);
     }
 
     void anotherPartitionerIsNamed() {
