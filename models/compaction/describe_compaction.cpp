@@ -126,7 +126,6 @@ Result<operations::Answer> describeCompaction(const operations::Arguments& argum
     if (wanted != inForce) {
         const auto sentences = compareCompaction(survey, inForce, wanted, survey.takenMs);
         answer.notes += sentences.losses + sentences.consequences + textsOf(sentences.harms) + sentences.warnings;
-        answer.notes.append(QueryText::tr("Nothing was changed: samsa topic set applies settings."));
     }
     answer.notes.removeDuplicates();
     if (survey.isSampled())

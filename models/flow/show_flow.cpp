@@ -189,8 +189,9 @@ Result<operations::Answer> showFlow(const operations::Arguments& arguments, oper
                          ? Text::tr("Producers are named if they have written since %1, or have a transactional ID.")
                                .arg(format::clock(inputs.writes.sinceMs, false))
                          : Text::tr("Kafka names only transactional producers, so any topic may have more."));
-    answer.notes << Text::tr("One look cannot tell how fast a group reads, or whether it is falling behind. "
-                             "The window and samsa watch can.");
+    if (scope.problemsOnly)
+        answer.notes << Text::tr("One look cannot tell how fast a group reads, or whether it is falling behind. "
+                                 "The window and samsa watch can.");
     answer.ok = !scope.problemsOnly || problemsOf(graph).isEmpty();
     return answer;
 }

@@ -201,9 +201,8 @@ Result<Answer> queryCheckup(const Arguments& arguments, const Context& context) 
         u"evidence"_s, LabText::tr("Evidence"), evidence,
         {{"rule", LabText::tr("Rule")}, {"atMs", LabText::tr("Time"), LabColumn::Clock}, {"text", LabText::tr("Seen")}},
         LabText::tr("There is none yet.")));
-    answer.notes = {LabText::tr("The check-up has watched since %1. Brokers see what was delivered, not what was "
-                                "processed.")
-                        .arg(format::dayAndClock(result[u"sinceMs"].toInteger()))};
+    answer.notes = {
+        LabText::tr("The check-up has watched since %1.").arg(format::dayAndClock(result[u"sinceMs"].toInteger()))};
     answer.ok = ok;
     return answer;
 }

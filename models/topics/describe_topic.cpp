@@ -98,7 +98,6 @@ Result<operations::Answer> describeTopic(const operations::Arguments& arguments,
                 if (column.id == u"bytes")
                     column.title = Text::tr("Local size");
         answer.sections.insert(2, TRY(tiersSection(context, topic, contents)));
-        answer.notes.append(Text::tr("Sizes count only the brokers' disks. Kafka does not report remote sizes."));
     }
     for (const int id : silent)
         answer.notes.append(

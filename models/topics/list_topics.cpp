@@ -121,11 +121,8 @@ Result<operations::Answer> listTopics(const operations::Arguments& arguments, op
     std::optional<QHash<QString, TopicContents>> contents;
     if (arguments.flag(u"use"_s))
         contents = addListedUse(context, topics, rows);
-    if (arguments.flag(u"sizes"_s)) {
+    if (arguments.flag(u"sizes"_s))
         addListedSizes(context, *admin, topics, contents ? *contents : contentsOf(context, topics), rows);
-        notes.append(Text::tr("Sizes count one replica, without remote storage. Messages are counted from offsets, "
-                              "which include transaction markers."));
-    }
     operations::Section section{u"topics"_s, Text::tr("Topics"), listedTable(rows, arguments),
                                 changes::topicVisibility(context)};
     section.emptyText = arguments.has(u"pattern"_s)   ? Text::tr("No topic matches.")
@@ -147,7 +144,9 @@ void declareListTopics(operations::Registry& registry) {
                          .completion = operations::Parameter::Names::Topics},
                         {.name = u"sizes"_s,
                          .type = Type::Flag,
-                         .help = Text::tr("Add message counts and sizes, and list the largest topic first.")},
+                         .help = Text::tr("Add message counts and sizes, and list the largest topic first. Sizes "
+                                          "count one replica, without remote storage. Counts include transaction "
+                                          "markers.")},
                         {.name = u"use"_s,
                          .type = Type::Flag,
                          .help = Text::tr("Add the last write, the groups that read the topic, and its format.")},
