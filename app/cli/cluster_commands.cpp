@@ -13,6 +13,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 #include <functional>
+#include <vector>
 
 namespace app::cli {
 
@@ -68,10 +69,30 @@ std::string helpRow(const std::string& name, const std::string& text) {
                        helpSentence(text, 30));
 }
 
+/// The help lists the verbs by task. app/install/help_pages.py and app/reference know a heading by its first word.
+std::string verbsByTask(const CLI::App& cluster) {
+    const std::vector<std::pair<std::string, std::vector<std::string>>> tasks{
+        {"to run a cluster", {"up", "down", "list", "status", "env", "logs", "add", "upgrade", "reset"}},
+        {"to test a program", {"run", "serve", "checkup"}},
+        {"to break a cluster",
+         {"kill", "pause", "resume", "restart", "replace-disk", "fault", "faults", "heal", "chaos", "like-kafka"}},
+        {"to look inside", {"timeline", "clients", "traffic", "segments", "metadata-log"}},
+        {"to go back or ahead in time",
+         {"snapshot", "snapshots", "rewind", "fork", "delete-snapshot", "clock", "compact"}}};
+    std::string text;
+    for (const auto& [task, verbs] : tasks) {
+        text += fmt::format("\nCommands {}:\n", task);
+        for (const auto& verb : verbs)
+            text += helpRow(verb, cluster.get_subcommand(verb)->get_description());
+    }
+    return text;
+}
+
 /// The help has the layout of app/commands/help.cpp.
 std::string helpOf(const CLI::App* command, const std::string& name, CLI::AppFormatMode) {
-    std::string usage = name + (command->get_parent() == nullptr ? " VERB [OPTIONS]" : " [OPTIONS]");
-    std::string positionals, options, verbs, examples;
+    const bool isVerb = command->get_parent() != nullptr;
+    std::string usage = name + (isVerb ? " [OPTIONS]" : " VERB [OPTIONS]");
+    std::string positionals, options, examples;
     for (const CLI::Option* option : command->get_options()) {
         const bool isMany = option->get_expected_max() > 1;
         std::string head = option->get_name(option->get_positional(), !option->get_positional());
@@ -82,16 +103,14 @@ std::string helpOf(const CLI::App* command, const std::string& name, CLI::AppFor
         (option->get_positional() ? positionals : options) +=
             helpRow(head + (option->get_required() ? " REQUIRED" : ""), option->get_description());
     }
-    for (const CLI::App* verb : command->get_subcommands(nullptr))
-        verbs += helpRow(verb->get_name(), verb->get_description());
     for (const auto example : kExamples)
-        if (example.substr(0, example.find(' ')) == command->get_name() ||
-            (!verbs.empty() && example.starts_with("up")))
+        if (example.substr(0, example.find(' ')) == command->get_name() || (!isVerb && example.starts_with("up")))
             examples += fmt::format("  samsa cluster {}\n", example);
     std::string text = helpSentence(command->get_description(), 0) + "Usage: " + usage + '\n';
+    if (!isVerb)
+        text += verbsByTask(*command);
     for (const auto& [title, rows] : {std::pair("Positionals", positionals),
                                       {"Options", options},
-                                      {"Subcommands", verbs},
                                       {"Examples", examples.empty() ? "  " + name + " dev\n" : examples}})
         if (!rows.empty())
             text += fmt::format("\n{}:\n{}", title, rows);
@@ -370,7 +389,7 @@ int runCluster(int argc, char** argv) {
     command->alias("start")->alias("create");
     command->add_flag("--foreground", options.foreground,
                       "keep running until Ctrl+C or SIGTERM, then stop the cluster; its data is kept");
-    command = add("down", "stop a cluster cleanly; its data, name and ports are kept", down)->alias("stop");
+    command = add("down", "stop a cluster and keep its data, or delete it with --delete", down)->alias("stop");
     addName(command, options);
     command->add_flag("--delete", options.remove, "also delete the cluster and all its data");
     command->add_flag("--all", options.all, "all clusters");

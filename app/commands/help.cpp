@@ -5,6 +5,8 @@
 #include "app/common/text.h"
 #include "models/operations/shell_text.h"
 
+#include <QHash>
+
 namespace app::commands {
 namespace {
 
@@ -12,6 +14,13 @@ using namespace Qt::StringLiterals;
 
 constexpr qsizetype kHelpIndent = 30;
 constexpr qsizetype kHelpWidth = 100;
+
+/// Returns the verbs that the help shows.
+QStringList listedVerbsOf(const models::operations::Registry& registry, const QString& noun) {
+    QStringList verbs = verbsOf(registry, noun);
+    verbs.removeIf([&noun](const QString& verb) { return !listedInstead(noun + u' ' + verb).isEmpty(); });
+    return verbs;
+}
 
 QStringList nounsOf(const models::operations::Registry& registry) {
     QStringList nouns;
@@ -100,6 +109,15 @@ QStringList verbsOf(const models::operations::Registry& registry, const QString&
     return queries + changes;
 }
 
+QString listedInstead(const QString& operation) {
+    static const QHash<QString, QString> commands{{kSendOperation.toString(), u"send"_s},
+                                                  {u"topic send"_s, u"send"_s},
+                                                  {u"topic search"_s, u"search"_s},
+                                                  {u"topic query"_s, u"sql"_s},
+                                                  {u"finding list"_s, u"review"_s}};
+    return commands.value(operation);
+}
+
 QStringList commandNames(const models::operations::Registry& registry) {
     QStringList names = nounsOf(registry);
     for (const auto& command : commandTable())
@@ -109,6 +127,10 @@ QStringList commandNames(const models::operations::Registry& registry) {
 }
 
 QString overviewHelp(const models::operations::Registry& registry) {
+    QStringList names = commandNames(registry);
+    for (const auto& noun : nounsOf(registry))
+        if (listedVerbsOf(registry, noun).isEmpty())
+            names.removeOne(noun);
     return Text::tr(R"(samsa: a workbench for Apache Kafka, with a real cluster inside
 
   samsa cluster up dev                  start a cluster on this machine
@@ -128,7 +150,7 @@ Name another cluster with -c NAME, -b HOST:PORT or -F client.properties.
 'samsa help commands' lists all commands, and each of these has --help:
 
 )") + u"  "_s +
-           wrapped(commandNames(registry).join(u", "_s), 2, 79);
+           wrapped(names.join(u", "_s), 2, 79);
 }
 
 QString commandsHelp(const models::operations::Registry& registry) {
@@ -136,7 +158,8 @@ QString commandsHelp(const models::operations::Registry& registry) {
     text += helpEntry(u"samsa"_s, Text::tr("open the window"));
     text += helpEntry(u"samsa --demo"_s, Text::tr("open the window on a local cluster with sample data")) + u'\n';
     for (const auto& noun : nounsOf(registry))
-        text += helpEntry(u"samsa %1 VERB"_s.arg(noun), verbsOf(registry, noun).join(u", "_s));
+        if (const QStringList verbs = listedVerbsOf(registry, noun); !verbs.isEmpty())
+            text += helpEntry(u"samsa %1 VERB"_s.arg(noun), verbs.join(u", "_s));
     text += u'\n';
     for (const auto& command : commandTable())
         text += helpEntry(u"samsa "_s + command.name, command.summary);
@@ -151,7 +174,8 @@ QString commandsHelp(const models::operations::Registry& registry) {
 QString nounHelp(const models::operations::Registry& registry, const QString& noun) {
     QString text =
         Text::tr("The %1 commands.").arg(noun) + u"\nUsage: samsa %1 VERB [OPTIONS]\n\nSubcommands:\n"_s.arg(noun);
-    for (const auto& verb : verbsOf(registry, noun))
+    const QStringList listed = listedVerbsOf(registry, noun);
+    for (const auto& verb : listed.isEmpty() ? verbsOf(registry, noun) : listed)
         text += helpEntry(verb, registry.find(noun + u' ' + verb)->title);
     return text;
 }

@@ -8,6 +8,9 @@ namespace app::commands {
 
 /// Returns "list" first, then the other queries, then the changes.
 QStringList verbsOf(const models::operations::Registry& registry, const QString& noun);
+/// The help shows one command for each job. If an operation such as "topic send" is another way to do one, this returns
+/// the command that the help shows, and otherwise an empty text. The operation still runs, and has its own --help.
+QString listedInstead(const QString& operation);
 /// Every word that can follow "samsa".
 QStringList commandNames(const models::operations::Registry& registry);
 

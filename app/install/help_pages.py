@@ -78,6 +78,8 @@ def read_command(samsa: str, path: list[str]) -> Command:
             command.usage, section = line.removeprefix("Usage:").strip(), "after usage"
         elif line.startswith("Exit codes:"):
             break
+        elif re.match(r"^Commands to .*:$", line):  # `samsa cluster` groups its verbs by task.
+            section = "Subcommands"
         elif re.match(r"^(Positionals|Options|Subcommands|Examples):$", line.strip()) or line.startswith("[Option Group"):
             section = "Options" if line.startswith("[") else line.strip(" :")
         elif section == "Options" and line.strip().startswith("[Exactly"):

@@ -18,6 +18,7 @@ import help_pages  # noqa: E402
 
 SAMSA = os.path.abspath(sys.argv.pop(1))
 OTHER_PROGRAMS = ("cluster", "demo", "self-test")
+UNLISTED = ("message send", "topic send", "topic search", "topic query", "finding list")  # The help shows other ways.
 COMMANDS = {}
 SERVICES = "--connect-url --ksql-url --prometheus-url --prometheus-selector"
 MAY_BE_EMPTY = {
@@ -43,6 +44,7 @@ def setUpModule():
     os.environ.update(SAMSA_HOME=home.name, XDG_CONFIG_HOME=home.name, XDG_DATA_HOME=home.name)
     commands = help_pages.flattened(help_pages.read_all(SAMSA)[1])
     COMMANDS.update({" ".join(each.path): each for each in commands if not each.subcommands})
+    COMMANDS.update({name: help_pages.read_command(SAMSA, name.split()) for name in UNLISTED})
 
 
 def start_cluster(name, brokers, add_cleanup):
@@ -104,6 +106,12 @@ class GrammarTest(unittest.TestCase):
             lines += [(name, words) for words in tries(options)]
         self.assertGreater(len(lines), 150)
         self.assert_accepted(lines)
+
+    def test_the_help_of_cluster_lists_every_verb_under_a_task(self):
+        verbs = samsa("cluster").stderr.strip().partition("is followed by one of: ")[2].split(", ")
+        listed = [each.path[1] for each in help_pages.read_command(SAMSA, ["cluster"]).subcommands]
+        self.assertEqual(sorted(listed), sorted(verbs))
+        self.assertIn("\nCommands to break a cluster:\n  kill ", samsa("cluster --help").stdout)
 
     def test_a_change_refuses_an_empty_value(self):
         cases = []
