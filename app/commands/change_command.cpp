@@ -14,8 +14,6 @@
 #include "models/changes/interrupt_gate.h"
 #include "models/changes/outcome_text.h"
 #include "models/operations/harm.h"
-#include "models/operations/shell_text.h"
-#include "models/serdes/decode.h"
 #include "models/store/backup_notes.h"
 
 #include <QDateTime>
@@ -81,15 +79,6 @@ std::function<QString()> progressOf(const Plan& plan, const QString& clusterKey)
         return (note.activity == Activity::Restoring ? Text::tr("%1 % restored") : Text::tr("%1 % saved"))
             .arg(static_cast<int>(note.share * 100));
     };
-}
-
-QString appliedText(const Plan& plan, const models::changes::Applied& applied, const QStringList& clusterOptions) {
-    QString text = u'\n' + models::serdes::safeText(outcomeText(plan, applied)) + u'\n';
-    if (plan.undo) {
-        const QStringList undo = QStringList{u"samsa"_s, u"undo"_s, QString::number(applied.auditRow)} + clusterOptions;
-        text += Text::tr("To undo this, run: %1").arg(models::operations::shellLine(undo)) + u'\n';
-    }
-    return text;
 }
 
 } // namespace
@@ -173,10 +162,8 @@ int confirmAndApply(models::workbench::Cluster& cluster, const models::changes::
     document.insert(u"seen"_s, applied->seen);
     document.insert(u"leftOut"_s, QJsonArray::fromStringList(applied->leftOut));
     const int code = applied->leftOut.isEmpty() ? kOk : kIncomplete;
-    return printOutput(
-        json ? jsonText(document)
-             : appliedText(plan, *applied, pipeline.setup().cluster.commandOptions).sliced(showsPlan ? 0 : 1),
-        interrupted ? kInterrupted : code);
+    const QString result = (showsPlan ? u"\n"_s : QString()) + resultText(plan, *applied, pipeline.setup().cluster);
+    return printOutput(json ? jsonText(document) : result, interrupted ? kInterrupted : code);
 }
 
 } // namespace app::commands

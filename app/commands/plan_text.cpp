@@ -2,93 +2,176 @@
 
 #include "app/commands/table_text.h"
 #include "app/common/text.h"
+#include "models/base/format.h"
 #include "models/changes/operator_check.h"
+#include "models/changes/outcome_text.h"
 #include "models/operations/harm.h"
+#include "models/operations/shell_text.h"
 #include "models/serdes/decode.h"
+
+#include <algorithm>
 
 namespace app::commands {
 namespace {
 
+using models::operations::Affected;
+using models::operations::Plan;
+using models::operations::PlanLine;
 using models::serdes::safeText;
 using namespace Qt::StringLiterals;
 
-QString differenceText(const models::operations::PlanLine& line) {
+/// A table gets this many lines even if the sentences leave it none: one for a row, and one to count the others.
+constexpr qsizetype kTableLinesMin = 2;
+/// If more than this many are affected without being harmed, a short plan lists only their names.
+constexpr qsizetype kUnharmedDescribedMax = 2;
+
+QString titleLine(const Plan& plan, const models::operations::ClusterInfo& cluster) {
+    if (cluster.name.isEmpty())
+        return plan.title;
+    return (cluster.production ? Text::tr("%1 (production cluster %2)") : Text::tr("%1 (cluster %2)"))
+        .arg(plan.title, cluster.name);
+}
+
+QString lossLine(const QString& loss) {
+    return Text::tr("DATA LOSS: %1").arg(loss);
+}
+
+/// The title and the headline. A headline that states a loss is marked as one.
+QStringList openingLines(const Plan& plan, const models::operations::ClusterInfo& cluster) {
+    QStringList lines{titleLine(plan, cluster)};
+    const bool statesLoss =
+        std::ranges::any_of(plan.losses, [&plan](const QString& loss) { return plan.headline.contains(loss); });
+    if (!plan.headline.isEmpty())
+        lines.append(statesLoss ? lossLine(plan.headline) : plan.headline);
+    return lines;
+}
+
+/// It leaves out those whose line would only repeat a warning.
+QStringList affectedLines(const Plan& plan, bool withDetails) {
+    QList<Affected> affected = plan.affected;
+    affected.removeIf([&plan](const Affected& each) {
+        const bool isProducers = each.kind == Affected::Kind::Producers;
+        return plan.warnings.contains(each.effect) || (isProducers && plan.warnings.contains(each.replaces));
+    });
+    const bool describesAll =
+        withDetails || std::ranges::count(affected, false, &Affected::isHarmed) <= kUnharmedDescribedMax;
+    QStringList lines;
+    QStringList names;
+    for (const auto& each : std::as_const(affected))
+        if (describesAll || each.isHarmed)
+            lines.append(Text::tr("Affects %1: %2").arg(each.name, each.effect));
+        else
+            names.append(each.name);
+    names.removeDuplicates();
+    if (!names.isEmpty())
+        lines.append(Text::tr("Affects %1.").arg(names.join(u", ")));
+    return lines;
+}
+
+/// The sentences below the table. The gravest come last, where they are closest to the question.
+QStringList closingLines(const Plan& plan, bool withDetails) {
+    QStringList lines = plan.consequences;
+    lines.removeIf([&plan](const QString& sentence) { return plan.headline.contains(sentence); });
+    if (withDetails) {
+        lines += plan.details;
+        for (const auto& assumption : plan.assumptions)
+            if (!assumption.statement.isEmpty())
+                lines.append(Text::tr("Assumption: %1").arg(assumption.statement));
+    }
+    lines += affectedLines(plan, withDetails);
+    for (const auto& warning : plan.warnings)
+        lines.append(Text::tr("Warning: %1").arg(warning));
+    for (const auto& harm : plan.harms)
+        lines.append(Text::tr("HARM (--allow %1): %2").arg(nameOf(harm.kind), harm.text));
+    for (const auto& loss : plan.losses)
+        if (!plan.headline.contains(loss))
+            lines.append(lossLine(loss));
+    lines.append(plan.undoText);
+    return lines;
+}
+
+QString differenceText(const PlanLine& line) {
     if (line.before.isEmpty() || line.before == line.after)
         return line.after;
     return line.after.isEmpty() ? Text::tr("%1 (removed)").arg(line.before)
                                 : u"%1 -> %2"_s.arg(line.before, line.after);
 }
 
-/// One line for each sentence, below an empty one.
-QString paragraphOf(const QStringList& sentences) {
-    QString text;
-    for (const auto& sentence : sentences)
-        text += u'\n' + safeText(sentence);
-    return sentences.isEmpty() ? text : QString(text + u'\n');
-}
-
-/// Indented rows under a heading, below an empty line.
-QString blockOf(const QString& heading, const QList<QStringList>& rows) {
-    return rows.isEmpty() ? QString() : QString(u'\n' + heading + u'\n' + alignedRows(rows, {}, u"  "_s));
-}
-
-/// It leaves out the rows that would only repeat a warning.
-QString affectedText(const models::operations::Plan& plan) {
+QString rowsText(const QList<PlanLine>& lines) {
     QList<QStringList> rows;
-    for (const auto& each : plan.affected) {
-        const bool isProducers = each.kind == models::operations::Affected::Kind::Producers;
-        if (!plan.warnings.contains(each.effect) && !(isProducers && plan.warnings.contains(each.replaces)))
-            rows.append({safeText(each.name), safeText(each.effect)});
+    for (const auto& line : lines)
+        rows.append({safeText(line.what), safeText(differenceText(line)), safeText(line.note)});
+    return alignedRows(rows, {}, u"  "_s);
+}
+
+/// Returns `count` of the rows in their order, or more if more are essential. Rows that remove something are preferred.
+QList<PlanLine> weightiestRows(const QList<PlanLine>& rows, qsizetype count) {
+    const auto isEssential = [](const PlanLine& row) { return row.weight == PlanLine::Weight::Essential; };
+    const auto isRemoval = [&isEssential](const PlanLine& row) { return !isEssential(row) && row.after.isEmpty(); };
+    qsizetype removalsLeft = count - std::ranges::count_if(rows, isEssential);
+    qsizetype othersLeft = removalsLeft - std::ranges::count_if(rows, isRemoval);
+    QList<PlanLine> chosen;
+    for (const auto& row : rows) {
+        qsizetype& left = isRemoval(row) ? removalsLeft : othersLeft;
+        if (isEssential(row)) {
+            chosen.append(row);
+        } else if (left > 0) {
+            chosen.append(row);
+            --left;
+        }
     }
-    return blockOf(Text::tr("Who is affected:"), rows);
+    return chosen;
 }
 
-QString assumptionsText(const models::operations::Plan& plan) {
-    QList<QStringList> rows;
-    for (const auto& assumption : plan.assumptions)
-        if (!assumption.statement.isEmpty())
-            rows.append(QStringList{safeText(assumption.statement)});
-    return blockOf(Text::tr("This plan assumes:"), rows);
+/// The table without its routine rows. If it needs more than `linesMax` lines, its last line counts the hidden rows.
+QString shortTableText(QList<PlanLine> rows, qsizetype linesMax) {
+    rows.removeIf([](const PlanLine& row) { return row.weight == PlanLine::Weight::Routine; });
+    const QList<PlanLine> shown = rows.size() > linesMax ? weightiestRows(rows, linesMax - 1) : rows;
+    const qsizetype hidden = rows.size() - shown.size();
+    if (hidden <= 1) // The count would take as much room as the row.
+        return rowsText(rows);
+    return rowsText(shown) + u"  "_s +
+           Text::tr("and %1 more (--details shows all)").arg(models::format::count(hidden)) + u'\n';
+}
+
+QString safeLines(const QStringList& lines) {
+    QString text;
+    for (const auto& line : lines)
+        text += safeText(line) + u'\n';
+    return text;
+}
+
+/// The command is not indented, so that it can be pasted.
+QString otherCommandText(const Plan& plan, bool withDetails) {
+    const bool outlastsOperator = models::changes::isKubectlCommand(plan.command);
+    if (plan.command.isEmpty() || (!outlastsOperator && !withDetails))
+        return {};
+    const QString heading = outlastsOperator ? Text::tr("To make the change last, run this instead:")
+                                             : Text::tr("This does the same without Samsa:");
+    return u'\n' + heading + u"\n\n"_s + safeText(plan.command, true) + u"\n\n"_s;
 }
 
 } // namespace
 
-QString planText(const models::operations::Plan& plan, const models::operations::ClusterInfo& cluster,
-                 bool withDetails) {
-    QString text = safeText(plan.title) + u'\n';
-    if (!cluster.name.isEmpty())
-        text += (cluster.production ? Text::tr("Cluster: %1 (production)") : Text::tr("Cluster: %1"))
-                    .arg(safeText(cluster.name)) +
-                u'\n';
+QString planText(const Plan& plan, const models::operations::ClusterInfo& cluster, bool withDetails) {
+    const QStringList opening = openingLines(plan, cluster);
+    const QStringList closing = closingLines(plan, withDetails);
+    // Harms take no room from the table, because the user needs it to judge them.
+    const qsizetype room = kPlanLinesMax - opening.size() - (closing.size() - plan.harms.size());
+    const QString table =
+        withDetails ? rowsText(plan.lines) : shortTableText(plan.lines, std::max(room, kTableLinesMin));
+    return safeLines(opening) + table + safeLines(closing) + otherCommandText(plan, withDetails);
+}
 
-    QList<QStringList> rows;
-    for (const auto& line : plan.lines)
-        rows.append({safeText(line.what), safeText(differenceText(line)), safeText(line.note)});
-    if (!rows.isEmpty())
-        text += u'\n' + alignedRows(rows, {}, u"  "_s);
-
-    QStringList sentences = plan.consequences + (withDetails ? plan.details : QStringList());
-    if (!plan.headline.isEmpty() && !(sentences + plan.losses).contains(plan.headline)) {
-        sentences.removeIf([&plan](const QString& sentence) { return plan.headline.contains(sentence); });
-        sentences.prepend(plan.headline);
+QString resultText(const Plan& plan, const models::changes::Applied& applied,
+                   const models::operations::ClusterInfo& cluster) {
+    QString line = models::changes::outcomeText(plan, applied);
+    // The outcome may end with a password, so no punctuation follows it directly.
+    if (plan.undo) {
+        const QStringList undo{u"samsa"_s, u"undo"_s, QString::number(applied.auditRow)};
+        line = Text::tr("%1 (to undo it: %2)").arg(line, models::operations::shellLine(undo + cluster.commandOptions));
     }
-    QStringList warnings;
-    for (const auto& warning : plan.warnings)
-        warnings.append(Text::tr("Warning: %1").arg(warning));
-    for (const auto& harm : plan.harms)
-        warnings.append(Text::tr("HARM (--allow %1): %2").arg(nameOf(harm.kind), harm.text));
-    for (const auto& loss : plan.losses)
-        warnings.append(Text::tr("DATA LOSS: %1").arg(loss));
-    const QString blocks =
-        affectedText(plan) + (withDetails ? assumptionsText(plan) : QString()) + paragraphOf(warnings);
-    if (blocks.isEmpty())
-        text += paragraphOf(sentences << plan.undoText);
-    else
-        text += paragraphOf(sentences) + blocks + paragraphOf({plan.undoText});
-    if (models::changes::isKubectlCommand(plan.command)) // It is not indented, so that it can be pasted.
-        text += u'\n' + Text::tr("To make the change last, run this instead:") + u"\n\n"_s +
-                safeText(plan.command, true) + u"\n\n"_s;
-    return text;
+    return safeText(line) + u'\n';
 }
 
 } // namespace app::commands

@@ -168,8 +168,10 @@ void Syntax::addOutputOptions(bool isChange) {
     options.append(
         {{u"yes"_s, flag, Text::tr("Apply the plan without asking.")}, {u"-y"_s, u"--yes"_s}, true, !isChange});
     options.last().alias("--execute,--no-confirm");
-    options.append(
-        {{u"details"_s, flag, Text::tr("Also print the plan's details.")}, {u"--details"_s}, true, !isChange});
+    options.append({{u"details"_s, flag, Text::tr("Print the whole plan, with all rows and assumptions.")},
+                    {u"--details"_s},
+                    true,
+                    !isChange});
     Parameter allow{.name = u"allow"_s,
                     .help = Text::tr("Apply the plan although it does this harm. A refusal says which name it needs."),
                     .repeated = true};

@@ -84,7 +84,7 @@ Result<operations::Plan> AlterRules::plan(operations::Context& context) const {
     plan.headline = Text::tr("%n alert rule(s) will change.", nullptr, static_cast<int>(plan.lines.size()));
     plan.target = plan.lines.size() == 1 ? plan.lines.first().what
                                          : Text::tr("%n rule(s)", nullptr, static_cast<int>(plan.lines.size()));
-    plan.consequences = {Text::tr("The cluster is not changed.")};
+    plan.details = {Text::tr("The cluster is not changed.")};
     for (const auto& rule : set)
         if (const QString delay = delayText(rule); !delay.isEmpty() && !plan.consequences.contains(delay))
             plan.consequences.append(delay);

@@ -202,7 +202,8 @@ void addState(Plan& batch, const QList<Plan>& plans) {
         for (auto line : plan.lines) {
             if (plan.linesOmitTarget && line.what != plan.target)
                 line.what.prepend(plan.target + u": "_s);
-            batch.lines.append(line);
+            // The content of several messages would bury the plan's sentences.
+            batch.lines.append(operations::routine(line, line.isContent && plans.size() > 1));
         }
         for (const auto& assumption : plan.assumptions)
             if (!assumed.contains(assumption.key)) {

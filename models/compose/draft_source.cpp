@@ -85,8 +85,9 @@ public:
         }
         plan.linesOmitTarget = true;
         if (!isSingle)
-            plan.lines.append({Text::tr("messages"), {}, format::count(draft().count)});
-        plan.lines.append({Text::tr("partition"), {}, partitionText(admission)});
+            plan.lines.append(operations::routine({Text::tr("messages"), {}, format::count(draft().count)}));
+        plan.lines.append(
+            operations::routine({Text::tr("partition"), {}, partitionText(admission)}, draft().partition < 0));
         describeSchemas(plan);
         describeContent(plan);
         if (!m_given.basedOn.isEmpty())
@@ -251,15 +252,18 @@ private:
         };
         const qint64 count = draft().count;
         add(count == 1 ? Text::tr("key") : Text::tr("first key"), m_sample.key, true);
+        if (!m_sample.first.key)
+            plan.lines.last().weight = operations::PlanLine::Weight::Routine;
         add(count == 1 ? Text::tr("value") : Text::tr("first value"), m_sample.value, true);
         if (!m_sample.first.headers.isEmpty())
             add(Text::tr("headers"), format::count(m_sample.first.headers.size()));
         if (draft().timestampMs >= 0)
             add(Text::tr("timestamp"), format::dateTime(draft().timestampMs));
         const auto& summary = m_sample.summary;
-        add(Text::tr("size"), summary.count == count
-                                  ? format::bytes(summary.bytes)
-                                  : Text::tr("about %1").arg(format::bytes(summary.bytes / summary.count * count)));
+        const QString size = summary.count == count
+                                 ? format::bytes(summary.bytes)
+                                 : Text::tr("about %1").arg(format::bytes(summary.bytes / summary.count * count));
+        plan.lines.append(operations::routine({Text::tr("size"), {}, size}, summary.count == count));
         const QString seed = QString::number(draft().seed);
         if (usesPlaceholders(draft()))
             add(Text::tr("seed"),

@@ -476,7 +476,7 @@ Result<Plan> ResetOffsets::plan(operations::Context& context) const {
             plan.warnings.append(Text::tr("%1 may have offsets in other topics, which are not copied, because %2.")
                                      .arg(sourceGroup, visible.reason));
     if (const auto same = static_cast<int>(moves.size() - done.targets.size()); same > 0)
-        plan.consequences.append(Text::tr("No change for %n partition(s).", nullptr, same));
+        plan.details.append(Text::tr("No change for %n partition(s).", nullptr, same));
     if (done.share)
         plan.consequences.append(
             Text::tr("The group forgets its delivery counts, and which later messages were acknowledged."));

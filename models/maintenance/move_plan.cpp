@@ -131,8 +131,10 @@ void describeRates(const QList<RateDecision>& rates, Plan& plan) {
         const auto& leader = rates[i];
         const auto& follower = rates[i + 1];
         const int id = leader.broker;
-        lines.append({Text::tr("throttle of broker %1").arg(id), both(leader.present, follower.present),
-                      both(leader.after, follower.after), leader.kept || follower.kept ? Text::tr("kept") : QString()});
+        const PlanLine line{Text::tr("throttle of broker %1").arg(id), both(leader.present, follower.present),
+                            both(leader.after, follower.after),
+                            leader.kept || follower.kept ? Text::tr("kept") : QString()};
+        lines.append(operations::routine(line, !leader.present && !follower.present));
         // One sentence covers all brokers, because the lines already show their rates.
         plan.assumptions.append({u"throttle:%1"_s.arg(id),
                                  leader.theirs.value_or(u"none"_s) + u'/' + follower.theirs.value_or(u"none"_s),

@@ -233,7 +233,7 @@ Result<Plan> FailOverGroup::plan(operations::Context& context) const {
     // The reset counts against the group's offsets on this cluster, but the group has read on the source.
     plan.consequences = {readAgainText(survey)};
     if (const auto same = static_cast<int>(survey.partitions.size() - decided.targets.size()); same > 0)
-        plan.consequences.append(Text::tr("No change for %n partition(s).", nullptr, same));
+        plan.details.append(Text::tr("No change for %n partition(s).", nullptr, same));
     copies.removeDuplicates();
     plan.consequences.append(Text::tr("Afterwards, start the group's consumers on %1, subscribed to %2.")
                                  .arg(context.cluster().name, changes::someOf(copies)));

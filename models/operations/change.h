@@ -101,14 +101,26 @@ enum class Safety {
 
 /// One line of "before -> after".
 struct PlanLine {
+    /// Whether the short plan of a command shows the line. The window, JSON and the audit log ignore this.
+    enum class Weight {
+        Routine,   ///< Never: it states the usual, or what a sentence says too.
+        Usual,     ///< If there is room. Otherwise it is counted.
+        Essential, ///< Always: nothing else says that something is left out or unknown.
+    };
     QString what;           ///< "retention.ms", "partition 3"
     QString before;         ///< Empty if it did not exist.
     QString after;          ///< Empty if it will not exist.
     QString note = {};      ///< What it amounts to: "1,204 read again".
     bool isContent = false; ///< It comes from a message, so it is shown but never written to the audit log.
     bool isInCopy = false;  ///< It is deleted, but a copy of the messages would bring it back.
+    Weight weight = Weight::Usual;
     bool operator==(const PlanLine&) const = default;
 };
+
+/// Returns the line with the weight Routine, if `isRoutine` is true.
+PlanLine routine(PlanLine line, bool isRoutine = true);
+/// Returns the line with the weight Essential.
+PlanLine essential(PlanLine line);
 
 /// A fact that a plan relies on. The pipeline plans again before it applies or undoes, and compares facts by key.
 struct Assumption {

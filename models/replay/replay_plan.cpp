@@ -85,14 +85,15 @@ void describeLetters(const Prepared& prepared, operations::Plan& plan) {
     if (letters.sent.count > 0)
         plan.lines.append({Text::tr("keys"), {}, letters.sent.titles(kKeysShown), {}, true});
     for (const auto& group : letters.leftOut) {
-        plan.lines.append({Text::tr("left out"), {}, group.sentence()});
+        plan.lines.append(operations::essential({Text::tr("left out"), {}, group.sentence()}));
         auto unsent = group.letters; // Another letter of the same key may be sent.
         unsent.count -= unsent.listed.removeIf([&letters](const deadletters::PlannedLetter& each) {
             return !each.key.isEmpty() &&
                    std::ranges::count(letters.sent.listed, each.key, &deadletters::PlannedLetter::key) > 0;
         });
         if (!unsent.listed.isEmpty())
-            plan.lines.append({Text::tr("keys left out"), {}, unsent.titles(kKeysShown), {}, true});
+            plan.lines.append(
+                operations::essential({Text::tr("keys left out"), {}, unsent.titles(kKeysShown), {}, true}));
     }
     plan.details.append(
         Text::tr("The dead letters are at these partitions and offsets: %1").arg(someOffsets(prepared.order.ranges)));
@@ -118,7 +119,7 @@ void describeEdits(const Prepared& prepared, operations::Plan& plan) {
         plan.lines.append({Text::tr("change"), {}, toText(edit), {}, true});
     }
     places.removeDuplicates();
-    plan.lines.append({Text::tr("changed fields"), {}, places.join(u", ")});
+    plan.lines.append(operations::routine({Text::tr("changed fields"), {}, places.join(u", ")}));
     for (const auto& example : prepared.editPreview->examples) {
         const QString where = example.title();
         for (const auto& change : example.changes.mid(0, kChangesShown))
@@ -165,7 +166,7 @@ void describeImportedFile(const Prepared& prepared, operations::Plan& plan) {
     if (prepared.earlier)
         plan.lines.append({Text::tr("lines left"), {}, format::count(prepared.offsetsLeft())});
     const QString name = platform::isScratchPath(order.file.toStdString()) ? order.sourceTopic : order.file;
-    plan.lines.append({Text::tr("from"), {}, name});
+    plan.lines.append(operations::routine({Text::tr("from"), {}, name}));
 }
 
 /// "orders on prod (kafka-1:9092)"
@@ -281,10 +282,9 @@ void describeCopy(const Prepared& prepared, const QString& source, const QString
         describeSourceTopic(prepared, source, plan);
     else
         describeImportedFile(prepared, plan);
-    plan.lines.append({Text::tr("to"),
-                       {},
-                       back ? originalTopics(*prepared.editPreview)
-                            : topicOnCluster(order.targetTopic, target, order.target.bootstrapServers)});
+    const QString to = back ? originalTopics(*prepared.editPreview)
+                            : topicOnCluster(order.targetTopic, target, order.target.bootstrapServers);
+    plan.lines.append(operations::routine({Text::tr("to"), {}, to}, !back));
     if (prepared.newTopic)
         plan.lines.append({Text::tr("new topic"), {}, describeNewTopic(prepared)});
     if (hasUsualPlacement(prepared))

@@ -148,7 +148,7 @@ private slots:
         // Spring has lost a field of the first. The second failed before the topic was created again.
         QVERIFY(add(springLetter(u"k-1"_s, u"{\"id\":1}"_s, 0, 1) +
                     springLetter(u"k-2"_s, u"{\"old\":1,\"id\":9}"_s, 1, 0)));
-        const auto sent = sendBack(u"--set value.id=7"_s);
+        const auto sent = sendBack(u"--set value.id=7 --details"_s);
         for (const char* text : {"k-1, k-2", "k-2: value.id", "Warning: 1 dead letter is sent in place of its original",
                                  "may lack some of its fields"})
             QVERIFY2(sent.code == 0 && sent.err.contains(text), sent.err);
@@ -369,7 +369,7 @@ private slots:
                  0);
         QVERIFY(list().out.contains("BadAmount"));
         QCOMPARE(command(u"mask add %1 key=hide"_s.arg(m_topic)).code, 0);
-        const auto sent = sendBack();
+        const auto sent = sendBack(u"--details"_s);
         QVERIFY2(sent.code == 0 && !sent.err.contains("ann@"), sent.err);
         QCOMPARE(arrived(u"-o 1 -f %k/%h/%s"_s), "ann@example.com//whole");
         QCOMPARE(command(name + u" --forget"_s).code, 0);

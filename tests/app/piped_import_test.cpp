@@ -138,7 +138,7 @@ private slots:
         for (const auto& [keys, code] : {std::pair{"n\n", 3}, {"y\n", 0}}) {
             auto run = inShell(uR"(echo one | "$0" import - -t asked -c dev)"_s);
             QVERIFY2(run.answer("[y/N]", keys), run.screen());
-            QVERIFY2(run.screen().contains("\r\n\r\nWarning: Timestamps are not kept"), run.screen());
+            QVERIFY2(run.screen().contains("\r\nWarning: Timestamps are not kept"), run.screen());
             QCOMPARE(run.exitCode(), code);
         }
         QCOMPARE(stored(u"asked"_s), "one\n");

@@ -190,7 +190,7 @@ private slots:
                             u"--to-topic"_s, u"to"_s, u"--remove"_s, u"value.trace"_s};
         for (const QChar field : u"abcde"_s)
             command << u"--set"_s << u"value.%1=2"_s.arg(field);
-        const auto plan = tests::samsa(command + QStringList{u"--plan"_s});
+        const auto plan = tests::samsa(command + QStringList{u"--plan"_s, u"--details"_s});
         QVERIFY2(plan.err.contains("and 2 more changes"), plan.err);
         QVERIFY2(plan.err.contains("with the CRC32 partitioner") && !plan.err.contains("Warning"), plan.err);
         const QStringList asJava{u"--partitioner"_s, u"murmur2"_s, u"--plan"_s};
@@ -199,6 +199,7 @@ private slots:
 
         const auto sent = tests::samsa(command);
         QVERIFY2(sent.code == 0 && !sent.err.contains("Warning"), sent.err);
+        QVERIFY2(sent.err.contains(" more (--details shows all)\n"), sent.err);
         QVERIFY2(sent.err.contains("12 messages arrived, 456 B;"), sent.err); // keys of 7 and values of 31 bytes
         const auto later = tests::samsa(command + asJava);
         QVERIFY2(later.err.contains("Warning: The keys of to were placed by the CRC32 partitioner"), later.err);

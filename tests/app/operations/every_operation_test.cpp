@@ -1,5 +1,6 @@
 // Takes every registered operation through JSON, plan, lock, audit and undo. README.md describes the cluster.
 #include "app/commands/inputs.h"
+#include "app/commands/plan_text.h"
 #include "models/changes/masked_messages.h"
 #include "models/changes/undo_entry.h"
 #include "models/operations/harm.h"
@@ -399,8 +400,17 @@ class EveryOperationTest : public QObject {
         QCOMPARE(namingOptions(unfoldedTexts(*plan)), QStringList());
     }
 
-    /// The plan and its undo survive JSON, and the command that the plan shows makes the same plan.
-    static void checkPlan(const Operation& operation, bool& admitsMessages) {
+    /// The result has one line. `document` is the JSON of the applied change.
+    static void checkResultText(const operations::Plan& plan, const QJsonObject& document) {
+        const changes::Applied applied{document[u"auditId"].toInteger(), document[u"verified"].toString(),
+                                       document[u"seen"].toBool()};
+        const QString text = app::commands::resultText(plan, applied, {});
+        QVERIFY2(text.count(u'\n') == 1 && !applied.verified.contains(u'\n'), qPrintable(text));
+    }
+
+    /// The plan is short, it and its undo survive JSON, and the command that it shows makes the same plan. `worded`
+    /// gets what the result says of the plan.
+    static void checkPlan(const Operation& operation, bool& admitsMessages, operations::Plan& worded) {
         workbench::Workbench bench({u"test"_s});
         const auto cluster = bench.open({operation.needs.cluster() ? u"dev"_s : QString()}).value();
         const auto planOf = [&cluster](const Operation& chosen, const QStringList& words) -> Result<operations::Plan> {
@@ -411,6 +421,12 @@ class EveryOperationTest : public QObject {
         const auto plan = planOf(operation, exampleWords(operation, operation.examples.first()));
         VERIFY_RESULT(plan);
         admitsMessages = changes::hasAdmittedMessages(*plan);
+        const QString text = app::commands::planText(*plan, cluster->info());
+        QVERIFY2(text.count(u'\n') <= app::commands::kPlanLinesMax, qPrintable(text));
+        worded.title = plan->title;
+        worded.doneText = plan->doneText;
+        worded.target = plan->target;
+        worded.undo = plan->undo;
         QCOMPARE(missingParts(*plan), QStringList());
         QCOMPARE(namingOptions(unfoldedTexts(*plan)), QStringList());
         QCOMPARE(plan->result.text.isEmpty(), plan->result.page.isEmpty());
@@ -540,7 +556,8 @@ private slots:
         must(u"mask add orders value.customer.mail"_s);
         QVERIFY(run(u"connector skip orders-search --plan"_s.split(u' ')).json().contains(u"plan"));
         for (const auto& line : {u"search -t orders -c dev --where offset>=30"_s,
-                                 u"replay -t orders -c dev --from 30 --to-topic payments --set value.n=1 --plan"_s}) {
+                                 u"replay -t orders -c dev --from 30 --to-topic payments --set value.n=1 --plan "
+                                 "--details"_s}) {
             const auto outcome = tests::samsa(line.split(u' '));
             checkForMarkers(outcome.out + outcome.err, line);
             VERIFY_EXIT(outcome, 0);
@@ -593,7 +610,8 @@ private slots:
             startServices();
         const bool prepared = prepare(operation);
         bool admitsMessages = false;
-        checkPlan(operation, admitsMessages);
+        operations::Plan worded;
+        checkPlan(operation, admitsMessages, worded);
         QVERIFY2(!admitsMessages || tests::isSendingDoor(id), "It sends messages, so message_doors.cpp must have it.");
         if (QTest::currentTestFailed())
             return;
@@ -638,6 +656,7 @@ private slots:
 
         const auto applied = run(words + consent, onCluster);
         VERIFY_EXIT(applied, 0);
+        checkResultText(worded, applied.json());
         const QJsonValue plan = applied.json().value(u"plan");
         QVERIFY2(plan[u"harms"] == QJsonArray(), "It has done a harm without --allow.");
         QVERIFY2(applied.json().value(u"leftOut") == QJsonArray(), "It exits with 0 after leaving something out.");

@@ -177,7 +177,7 @@ private slots:
                             0, "");
             VERIFY_SAYS(u"search -c staging --decode --where offset==0 -t "_s + topic, 0, view);
             const QString replay = u"replay -c staging --offsets 0:0 --to-topic orders --plan -t "_s + topic;
-            const auto edit = samsa(replay + u" --set key.at=1"_s);
+            const auto edit = samsa(replay + u" --set key.at=1 --details"_s);
             QVERIFY2(QByteArray(edit.out + edit.err).contains("8192 -> 1") == isCertain, edit.err.constData());
             const auto copy =
                 samsa(u"replay -c staging --to-cluster one --create-topics --copy-schemas --plan -t "_s + topic);
@@ -397,7 +397,7 @@ private slots:
         VERIFY_SAYS(u"topic create keyed.copy --partitions 6 --yes -c staging"_s, 0, "keyed.copy");
         for (int i = 0; i < 10; ++i)
             VERIFY_SAYS(u"send -c staging -t keyed --partitioner crc32 --yes --key k%1 x"_s.arg(i), 0, "keyed");
-        VERIFY_SAYS(uR"(replay -c staging -t keyed --to-topic keyed.copy --plan --where key=="k1")"_s, 0,
+        VERIFY_SAYS(uR"(replay -c staging -t keyed --to-topic keyed.copy --plan --details --where key=="k1")"_s, 0,
                     "with the CRC32 partitioner");
     }
 
@@ -405,7 +405,8 @@ private slots:
         VERIFY_SAYS(u"topic create people --partitions 1 --yes -c staging"_s, 0, "people");
         VERIFY_SAYS(uR"(send -c staging -t people --key a@b.test --yes {"email":"a@b.test"})"_s, 0, "people");
         VERIFY_SAYS(u"mask add people value.email --yes -c staging"_s, 0, "people");
-        const auto plan = samsa(u"replay -c staging -t people --to-topic people --plan --remove value.email"_s);
+        const auto plan =
+            samsa(u"replay -c staging -t people --to-topic people --plan --details --remove value.email"_s);
         const QByteArray said = plan.out + plan.err;
         QVERIFY2(said.contains("offset 0: value.email") && !said.contains("a@b.test"), said.constData());
     }

@@ -148,7 +148,7 @@ private slots:
         VERIFY_EXITS(run(u"import old.jsonl --yes -t "_s + m_target), 3, "--allow expiry");
         VERIFY_EXITS(run(u"topic send %1 old --timestamp 2020-01-01T00:00 --yes"_s.arg(m_target)), 3, "--allow expiry");
         QCOMPARE(arrived().size(), 0);
-        VERIFY_EXITS(run(u"import old.jsonl --create-topics -t new-"_s + m_target), 0, "unlimited retention");
+        VERIFY_EXITS(run(u"import old.jsonl --details --create-topics -t new-"_s + m_target), 0, "unlimited retention");
         VERIFY_EXITS(copy(u"--drop-timestamps"_s), 0, "5 messages arrived");
         // Retention deletes from the start of a partition, so the recent messages now protect those after them.
         VERIFY_EXITS(run(u"import old.jsonl -t "_s + m_target), 0, "5 messages arrived");

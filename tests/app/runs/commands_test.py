@@ -199,7 +199,8 @@ class RunCommandsTest(unittest.TestCase):
     def test_a_plan_shortens_its_examples(self) -> None:
         self.rig.create("large")
         self.rig.write("large", [("key", '{"text": "' + "x" * 100_000 + '"}')])
-        plan = self.rig.must("replay", "large", "--to-topic", self.topic, "--set", "value.text=y", "--plan")
+        plan = self.rig.must("replay", "large", "--to-topic", self.topic, "--set", "value.text=y", "--plan",
+                             "--details")
         self.assertLess(len(plan.out + plan.err), 5000)
 
     def test_z_a_name_ends_with_its_cluster(self) -> None:

@@ -49,7 +49,7 @@ private slots:
         VERIFY_SAYS(alice(u"mask add orders value.email -c prod --yes"_s), 0, "Masked");
         VERIFY_SAYS(alice(u"cluster down dev"_s), 0, "");
 
-        VERIFY_SAYS(alice(u"team export %1 --only prod --yes"_s.arg(folder)), 0, "mask orders value.email");
+        VERIFY_SAYS(alice(u"team export %1 --only prod --details --yes"_s.arg(folder)), 0, "mask orders value.email");
         VERIFY_SAYS(bob(u"team import %1 --yes"_s.arg(folder)), 0, "samsa connection edit prod --user");
         QVERIFY(bob(u"topic list -c prod"_s).err.contains("no login yet"));
         VERIFY_SAYS(bob(u"connection edit prod --user bob --password-file - --secrets vault --yes"_s, "his-password\n"),
