@@ -92,6 +92,12 @@ QString qualifiedShort(const QString& value, const Certainty& certainty) {
     return format::count(-1);
 }
 
+QString figureText(const Figure& figure, const QString& text) {
+    const bool saysNothing = figure.value < 0 || figure.certainty.kind == Certainty::Kind::Unknown ||
+                             (figure.value == 0 && !figure.certainty.isUpperBound());
+    return saysNothing ? format::count(-1) : text;
+}
+
 QString explanation(const Certainty& certainty) {
     QString claim;
     switch (certainty.kind) {

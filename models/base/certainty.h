@@ -60,8 +60,11 @@ private:
 /// Qualifies a formatted value for a sentence or card: "866", "at least 866", "at most 866", "866 as of 14:03:41" or
 /// "unknown".
 QString qualified(const QString& value, const Certainty& certainty);
-/// The same for a table cell: "866", "≥ 866", "≤ 866", "866 (stale)" or an en dash.
+/// The same for a table in a terminal: "866", "≥ 866", "≤ 866", "866 (stale)" or an en dash.
 QString qualifiedShort(const QString& value, const Certainty& certainty);
+/// For the window, which marks a doubt with a line: the figure's `text`, or an en dash if the figure is unknown or
+/// may be any number above zero.
+QString figureText(const Figure& figure, const QString& text);
 /// A whole sentence for a tooltip or notice, such as "This is unknown because broker 2 does not answer." Empty when
 /// the figure is exact.
 QString explanation(const Certainty& certainty);

@@ -1,6 +1,8 @@
 #pragma once
 // A table whose cells are worded in advance, on any thread: for lists that need no model of their own.
 
+#include "models/base/certainty.h"
+#include "models/base/doubt_role.h"
 #include "models/base/format.h"
 #include "models/base/snapshot_table_model.h"
 
@@ -16,6 +18,7 @@ struct PlainCell {
     CellState state = CellState::Normal;
     std::optional<double> share = {};        ///< 0..1, shown as a bar
     QJsonValue json = QJsonValue::Undefined; ///< What programs get, where that is neither the number nor the text.
+    QString doubt = {};                      ///< What the window's tables get as kDoubtRole.
     bool operator==(const PlainCell&) const = default;
 };
 inline PlainCell countCell(qint64 count) {
@@ -32,6 +35,12 @@ inline PlainCell idCell(qint64 id) {
 }
 inline PlainCell stateCell(const QString& text, CellState state) {
     return {text, {}, state};
+}
+/// For the window. A terminal cannot underline a doubt, and takes operations::figureCell().
+inline PlainCell doubtedCell(const Figure& figure, const QString& text) {
+    return {.text = figureText(figure, text),
+            .number = static_cast<double>(figure.value),
+            .doubt = explanation(figure.certainty)};
 }
 /// Negative = not known.
 inline PlainCell shareCell(double share) {
@@ -56,6 +65,8 @@ public:
             const auto& value = row.cells.at(column);
             if ((role == SortRole || role == NumberRole) && value.number)
                 return *value.number;
+            if (role == kDoubtRole && !value.doubt.isEmpty())
+                return value.doubt;
             return role == Qt::DisplayRole || role == SortRole ? value.text : QVariant();
         });
     }

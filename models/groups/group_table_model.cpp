@@ -99,12 +99,6 @@ QString stateText(const Group& group) {
     return group.lagCertainty.kind == Certainty::Kind::Stale ? qualifiedShort(text, group.lagCertainty) : text;
 }
 
-QString figureText(const Figure& figure, const QString& text) {
-    const bool saysNothing = figure.value < 0 || figure.certainty.kind == Certainty::Kind::Unknown ||
-                             (figure.value == 0 && !figure.certainty.isUpperBound());
-    return saysNothing ? format::count(-1) : text;
-}
-
 QString lagTimeText(const Figure& timeLag) {
     if (timeLag.value < 0)
         return {};

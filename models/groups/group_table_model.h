@@ -54,9 +54,6 @@ QString stateText(const QString& kafkaState);
 QString stateText(const session::Group& group);
 /// A member's host without the slash that Java puts before it.
 QString hostText(const QString& host);
-/// A figure that a page marks as a doubt unless it is exact. A 0 that is no upper bound would look fine, so it is
-/// an en dash.
-QString figureText(const Figure& figure, const QString& text);
 /// Formats a lag in time without its qualifier: "12 s", "3 min" or "0 s". Empty when it is unknown.
 QString lagTimeText(const Figure& timeLag);
 

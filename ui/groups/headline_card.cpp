@@ -16,11 +16,11 @@ using models::diagnosis::Estimate;
 
 namespace {
 
-/// An expiry is worth a tile if it has begun, is near, or has a deadline, as the offsets of a stopped group do.
+/// An expiry is worth a tile if it has begun, or may be near. A distant upper bound says nothing.
 bool isExpiryNear(const Estimate& expiry) {
-    constexpr qint64 kNearMs = 3 * models::series::kDayMs;
+    constexpr qint64 kNearMs = 3 * models::series::kDayMs, kBoundMaxMs = 30 * models::series::kDayMs;
     return expiry.kind == Estimate::Kind::Already ||
-           (expiry.kind == Estimate::Kind::Within && (expiry.earliestMs <= kNearMs || expiry.latestMs > 0));
+           (expiry.kind == Estimate::Kind::Within && expiry.earliestMs <= kNearMs && expiry.latestMs <= kBoundMaxMs);
 }
 
 /// The detail of an estimate is either a sentence, or words that continue its text.
@@ -117,7 +117,7 @@ QString GroupHeadlineCard::headline() const {
 }
 
 void GroupHeadlineCard::showFigures(const models::diagnosis::Diagnosis& diagnosis, const models::Figure& behind) {
-    using models::groups::figureText;
+    using models::figureText;
     const models::Figure& lag = diagnosis.lag;
     m_lag.value->set(figureText(lag, models::format::count(lag.value)), explanation(lag.certainty));
     m_behind.value->set(figureText(behind, models::groups::lagTimeText(behind)), explanation(behind.certainty));
