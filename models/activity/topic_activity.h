@@ -51,6 +51,8 @@ struct TopicActivity {
     qint64 silentToMs = 0;
     QString headline = {}; ///< One or two short sentences about the period, such as "Silent from 09:10 to 10:40."
     QString detail = {};   ///< The line below it, which may be empty.
+    QString doubt = {};    ///< A sentence that says why their figures are not exact.
+    bool headlineHasTotal = false;
     bool operator==(const TopicActivity&) const = default;
 
     /// Of the steps [first, last).

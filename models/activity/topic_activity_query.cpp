@@ -25,10 +25,14 @@ PlainCell lastMessageCell(const TopicActivity& activity) {
     return {.text = Text::tr("%1 or later").arg(operations::timeCell(newestMs).text), .json = QJsonValue::Null};
 }
 
+QString sentencesOfActivity(const TopicActivity& activity) {
+    return QStringList{activity.headline, activity.detail, activity.doubt}.join(u' ').simplified();
+}
+
 operations::Section activitySummaryOf(const TopicActivity& activity) {
     const ActivitySum total = activity.sum(0, activity.steps.size());
     const bool isUnknown = total.messages < 0 || (total.messages == 0 && total.hasUnknownSteps);
-    const QString summary = (activity.headline + u' ' + activity.detail).trimmed();
+    const QString summary = sentencesOfActivity(activity);
     // People read the summary, so the figures that it gives are only for programs.
     const PlainTable table{{{u"topic"_s, Text::tr("Topic")},
                             {u"summary"_s, Text::tr("Summary")},
@@ -78,9 +82,10 @@ operations::Section activityPointsOf(const TopicActivity& activity) {
 
 /// A chart does not show the reasons of its steps. These are the ones that the summary has not given.
 QStringList notesOnSteps(const TopicActivity& activity) {
+    const QString summary = sentencesOfActivity(activity);
     QStringList notes;
     for (const auto& step : activity.steps)
-        if (!step.isExact && !activity.detail.contains(step.reason))
+        if (!step.isExact && !summary.contains(step.reason))
             notes.append(step.messages < 0 ? Text::tr("Some steps are unknown because %1.").arg(step.reason)
                                            : Text::tr("Some steps are approximate because %1.").arg(step.reason));
     notes.removeDuplicates();

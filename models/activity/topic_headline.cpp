@@ -24,11 +24,11 @@ public:
 
     void write() {
         if (isUncountable())
-            say(Text::tr("The messages of this period cannot be counted."), {});
+            sayUncountable();
         else if (m_total.messages == 0)
             sayEmpty();
         else if (const auto silence = unusualSilence(); !silence)
-            say(totalSentence() + u' ' + shapeSentence(), weekSentence());
+            sayTotal();
         else if (m_activity.sum(silence->first, silence->last).isExact)
             saySilence(*silence);
         else
@@ -51,10 +51,21 @@ private:
         return m_total.messages < 0 || (m_total.messages == 0 && std::ranges::any_of(m_steps, isMisdated));
     }
 
-    /// Every detail ends with the doubt, if there is one.
     void say(const QString& headline, const QString& detail) {
         m_activity.headline = headline.trimmed();
-        m_activity.detail = (detail + u' ' + doubt()).trimmed();
+        m_activity.detail = detail.trimmed();
+        m_activity.doubt = doubt();
+    }
+
+    /// Here the reason is all that there is to say, so it is no doubt.
+    void sayUncountable() {
+        m_activity.headline = Text::tr("The messages of this period cannot be counted.");
+        m_activity.detail = doubt();
+    }
+
+    void sayTotal() {
+        say(totalSentence(), shapeSentence() + u' ' + weekSentence());
+        m_activity.headlineHasTotal = true;
     }
 
     [[nodiscard]] bool isToday(qint64 timeMs) const {

@@ -5,7 +5,7 @@
 
 namespace models::activity {
 
-/// Sets the silence, the headline and the detail from the other fields.
+/// Sets the silence, the headline, the detail and the doubt from the other fields.
 void addHeadline(TopicActivity& activity, const past::TopicLog& log);
 
 } // namespace models::activity

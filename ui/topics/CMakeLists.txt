@@ -1,7 +1,7 @@
 samsa_ui_library(ui_topics
   SOURCES cleanup_choices.cpp cleanup_choices.h cleanup_effect.cpp cleanup_effect.h key_example.cpp key_example.h
     activity_card.cpp activity_card.h activity_chart.cpp activity_chart.h activity_chart_painting.cpp
-    activity_figures.cpp activity_figures.h activity_page.cpp activity_page.h headline_card.cpp headline_card.h
+    activity_figures.cpp activity_figures.h activity_page.cpp activity_page.h
     partition_strips.cpp partition_strips.h readers_card.cpp readers_card.h selection_panel.cpp selection_panel.h
     step_plot.cpp step_plot.h
     create_topic_dialog.cpp create_topic_dialog.h

@@ -19,7 +19,7 @@ namespace {
 
 constexpr int kTextMargin = 13;
 constexpr int kStripsHeadHeight = 36;
-enum GridRow { ChartRow, DoubtsRow, NarrowPanelRow, StripsHeadRow, StripsRow };
+enum GridRow { ChartRow, NarrowPanelRow, StripsHeadRow, StripsRow };
 
 } // namespace
 
@@ -27,20 +27,14 @@ ActivityCard::ActivityCard(const SelectionPanel::Actions& actions, QAction* show
     : Card(parent)
     , m_grid(new QGridLayout)
     , m_chart(new ActivityChart(this))
-    , m_doubts(new PlainLabel({}, this, Face::Small, Ink::Secondary))
     , m_panel(new SelectionPanel(actions, this))
     , m_strips(new PartitionStrips(this))
     , m_figures(new StripFigures(this)) {
     m_stripsHead = makeStripsHead(showKeys);
-    m_doubts->setWordWrap(true);
-    auto* doubts = new QHBoxLayout;
-    doubts->setContentsMargins(kTextMargin, 0, kTextMargin, theme::kGap);
-    doubts->addWidget(m_doubts);
     m_grid->setSpacing(0);
     m_grid->setColumnStretch(0, 1);
     m_grid->addWidget(m_chart, ChartRow, 0, Qt::AlignTop);
-    m_grid->addLayout(doubts, DoubtsRow, 0);
-    m_grid->addWidget(m_panel, ChartRow, 1, 2, 1);
+    m_grid->addWidget(m_panel, ChartRow, 1);
     m_grid->addWidget(m_stripsHead, StripsHeadRow, 0);
     m_grid->addWidget(m_strips, StripsRow, 0, Qt::AlignBottom);
     m_grid->addWidget(m_figures, StripsHeadRow, 1, 2, 1);
@@ -79,7 +73,7 @@ void ActivityCard::setNarrow(bool isNarrow) {
     if (isNarrow)
         m_grid->addWidget(m_panel, NarrowPanelRow, 0, 1, 2);
     else
-        m_grid->addWidget(m_panel, ChartRow, 1, 2, 1);
+        m_grid->addWidget(m_panel, ChartRow, 1);
     m_panel->setNarrow(isNarrow);
     m_figures->setNarrow(isNarrow);
     update();
@@ -89,9 +83,6 @@ void ActivityCard::setActivity(const std::shared_ptr<const TopicActivity>& activ
                                const std::shared_ptr<const models::session::GroupsSnapshot>& groups) {
     m_activity = activity;
     m_groups = groups;
-    const QStringList doubts = activity ? doubtsOf(*activity, allSteps(*activity), activity->detail) : QStringList();
-    m_doubts->setText(doubts.join(u' '));
-    m_doubts->setVisible(!doubts.isEmpty());
     showSelection();
     showStrips();
 }

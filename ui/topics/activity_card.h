@@ -49,7 +49,6 @@ private:
 
     QGridLayout* m_grid;
     ActivityChart* m_chart;
-    widgets::PlainLabel* m_doubts;
     SelectionPanel* m_panel;
     QWidget* m_stripsHead = nullptr;
     widgets::PlainLabel* m_skew = nullptr;

@@ -24,7 +24,7 @@ QString sourceText(const ActivityStep& step) {
     if (step.messages < 0)
         return ActivityChart::tr("Unknown");
     return step.knowledge == Knowledge::Watched ? ActivityChart::tr("Watched")
-                                                : ActivityChart::tr("Reconstructed from the cluster");
+                                                : ActivityChart::tr("Reconstructed from timestamps");
 }
 
 } // namespace

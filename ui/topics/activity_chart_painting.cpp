@@ -147,38 +147,20 @@ void ActivityChart::paintHead(QPainter& painter) const {
     paintText(t.font(Face::Strong), t.ink, tr("Messages"));
     if (activity() == nullptr)
         return;
-    paintText(small, t.ink2, tr("per %1, by message timestamp").arg(format::duration(activity()->period.stepMs)));
+    paintText(small, t.ink2, tr("per %1").arg(format::duration(activity()->period.stepMs)));
 
-    // The legend fills from the right, as far as there is room. It returns where the entry's sample goes.
-    const auto paintEntry = [&](const QString& text) -> std::optional<int> {
-        const int width = kSampleWidth + 6 + theme::textWidth(small, text);
-        if (width > room.width())
-            return std::nullopt;
-        theme::drawLine(&painter, small, room, Qt::AlignRight | Qt::AlignVCenter, text);
-        const int left = room.right() - width;
-        room.setRight(left - theme::kPad);
-        return left;
-    };
     const auto& steps = activity()->steps;
-    const int y = room.center().y();
-    if (hasWeekBefore(steps)) {
-        const QString text = isWeekBeforeSparse(steps) ? tr("a week earlier, smoothed") : tr("a week earlier");
-        if (const auto x = paintEntry(text)) {
-            const QPolygonF zigzag({QPointF(0, 3), QPointF(5, -1), QPointF(10, 2), QPointF(kSampleWidth, -2)});
-            painter.save();
-            painter.setRenderHint(QPainter::Antialiasing);
-            painter.setPen(QPen(weekColor(t), 1.2));
-            painter.drawPolyline(zigzag.translated(*x, y + 1));
-            painter.restore();
-        }
-    }
-    for (const auto& [knowledge, text] :
-         {std::pair(Knowledge::Reconstructed, tr("reconstructed")), std::pair(Knowledge::Watched, tr("watched"))}) {
-        if (std::ranges::find(steps, knowledge, knowledgeOf) == steps.end())
-            continue;
-        if (const auto x = paintEntry(text))
-            charts::paintAxisPart(&painter, t, *x, *x + kSampleWidth, y, knowledge == Knowledge::Watched);
-    }
+    const QString legend = isWeekBeforeSparse(steps) ? tr("a week earlier, smoothed") : tr("a week earlier");
+    const int legendWidth = kSampleWidth + 6 + theme::textWidth(small, legend);
+    if (!hasWeekBefore(steps) || legendWidth > room.width())
+        return;
+    theme::drawLine(&painter, small, room, Qt::AlignRight | Qt::AlignVCenter, legend);
+    const QPolygonF zigzag({QPointF(0, 3), QPointF(5, -1), QPointF(10, 2), QPointF(kSampleWidth, -2)});
+    painter.save();
+    painter.setRenderHint(QPainter::Antialiasing);
+    painter.setPen(QPen(weekColor(t), 1.2));
+    painter.drawPolyline(zigzag.translated(room.right() - legendWidth, room.center().y() + 1));
+    painter.restore();
 }
 
 void ActivityChart::paintScale(QPainter& painter) const {

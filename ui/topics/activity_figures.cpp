@@ -145,11 +145,7 @@ QString Amount::shortText() const {
     constexpr qint64 kInFullMax = 999'999;
     if (messages < 0 || (isPartial && messages == 0))
         return format::count(-1);
-    const QString count =
-        messages > kInFullMax ? format::countShort(static_cast<double>(messages)) : format::count(messages);
-    if (isApproximate)
-        return (isPartial ? u"≳ "_s : u"≈ "_s) + count;
-    return isPartial ? u"≥ "_s + count : count;
+    return messages > kInFullMax ? format::countShort(static_cast<double>(messages)) : format::count(messages);
 }
 
 QString Amount::title() const {
@@ -187,12 +183,10 @@ Amount amountOf(const TopicActivity& activity, const Steps& steps) {
 
 QString weekBeforeText(const TopicActivity& activity, const Steps& steps) {
     const Amount amount{activity.sum(steps.first, steps.last).weekBefore, amountOf(activity, steps).isApproximate};
-    if (amount.isNone())
-        return ActivityText::tr("none a week earlier");
     return amount.messages > 0 ? ActivityText::tr("%1 a week earlier").arg(amount.text()) : QString();
 }
 
-QStringList doubtsOf(const TopicActivity& activity, const Steps& steps, const QString& shownText) {
+QStringList doubtsOf(const TopicActivity& activity, const Steps& steps) {
     QStringList approximate;
     QStringList unknown;
     for (qsizetype i = steps.first; i < steps.last; ++i) {
@@ -206,7 +200,7 @@ QStringList doubtsOf(const TopicActivity& activity, const Steps& steps, const QS
         if (approximate.removeOne(reason))
             doubts
                 << ActivityText::tr("Counts are approximate and the hatched time is unknown, because %1.").arg(reason);
-        else if (!shownText.contains(reason))
+        else
             doubts << ActivityText::tr("The hatched time is unknown, because %1.").arg(reason);
     }
     for (const QString& reason : std::as_const(approximate))
@@ -229,6 +223,24 @@ QString lastMessageText(const TopicActivity& activity, qint64 messageMs, qint64 
     if (nowMs - activity.readMs > kCurrentForMs)
         return charts::momentLabel(messageMs, nowMs);
     return format::age(activity.readMs - messageMs);
+}
+
+models::Summary summaryOfActivity(const TopicActivity& activity, qint64 nowMs) {
+    models::Summary summary{.headline = activity.headline, .doubt = activity.doubt};
+    if (!activity.detail.isEmpty())
+        summary.sentences.append(activity.detail);
+    const bool isLastKnown = activity.lastMessageMs >= 0;
+    if (const qint64 newestMs = isLastKnown ? activity.lastMessageMs : newestKnownMessageMs(activity); newestMs >= 0)
+        summary.figures.append(models::SummaryFigure{
+            .title = ActivityText::tr("Newest timestamp"),
+            .value = lastMessageText(activity, newestMs, nowMs),
+            .doubt = isLastKnown ? QString() : ActivityText::tr("Not every partition's newest message is known.")});
+    if (activity.retentionMs != 0)
+        summary.figures.append(models::SummaryFigure{.title = ActivityText::tr("Retention"),
+                                                     .value = activity.retentionMs < 0
+                                                                  ? ActivityText::tr("no time limit")
+                                                                  : format::duration(activity.retentionMs)});
+    return summary;
 }
 
 QString Strip::name() const {

@@ -2,6 +2,7 @@
 // What the Activity tab calculates from a TopicActivity, and its words for the results. Pure.
 
 #include "models/activity/topic_activity.h"
+#include "models/base/summary.h"
 #include "models/session/group_snapshot.h"
 #include "ui/charts/chart_points.h"
 
@@ -48,22 +49,24 @@ struct Amount {
     [[nodiscard]] bool isNone() const { return isExact() && messages == 0; }
     /// "737", "about 737", "at least 737" or "unknown"
     [[nodiscard]] QString text() const;
-    /// For a column: "737", "≈ 737", "≥ 737" or an en dash.
+    /// For a column: "737" or an en dash. The page's headline carries the doubt.
     [[nodiscard]] QString shortText() const;
     /// "737 messages" or "About 737 messages"
     [[nodiscard]] QString title() const;
 };
 /// It includes the known partitions of unknown steps.
 Amount amountOf(const TopicActivity& activity, const Steps& steps);
-/// The amount of the same time a week earlier in a few words, or nothing unless all of it is known.
+/// The amount of the same time a week earlier in a few words, or nothing unless it is known and had messages.
 QString weekBeforeText(const TopicActivity& activity, const Steps& steps);
-/// One sentence for each reason why some of the steps are approximate or unknown. It leaves out why steps are
-/// unknown if `shownText` says so already.
-QStringList doubtsOf(const TopicActivity& activity, const Steps& steps, const QString& shownText = {});
+/// One sentence for each reason why some of the steps are approximate or unknown.
+QStringList doubtsOf(const TopicActivity& activity, const Steps& steps);
+
 /// The newest message of the partitions that know theirs, or -1.
 qint64 newestKnownMessageMs(const TopicActivity& activity);
 /// "12 s ago" while the activity is current. After that it is the message's time, because later ones may have come.
 QString lastMessageText(const TopicActivity& activity, qint64 messageMs, qint64 nowMs);
+/// The top of the tab: the headline, beside the newest message and the retention where they are known.
+models::Summary summaryOfActivity(const TopicActivity& activity, qint64 nowMs);
 
 /// A partition, or all that have no strip of their own.
 struct Strip {

@@ -2,6 +2,7 @@
 
 #include "models/activity/past_request.h"
 #include "models/base/moment.h"
+#include "ui/changes/summary_card.h"
 #include "ui/charts/past_status.h"
 #include "ui/charts/period_choice.h"
 #include "ui/charts/time_axis.h"
@@ -9,7 +10,6 @@
 #include "ui/theme/text_line.h"
 #include "ui/topics/activity_card.h"
 #include "ui/topics/activity_chart.h"
-#include "ui/topics/headline_card.h"
 #include "ui/topics/readers_card.h"
 #include "ui/widgets/chosen_row.h"
 #include "ui/widgets/state_view.h"
@@ -27,12 +27,11 @@ using models::activity::PastRequest;
 namespace {
 
 constexpr QStringView kFirstPeriod = u"1d";
-/// The minimum page widths for showing the period as a row of choices, the period in the header at all, the panel next
-/// to the chart, and the figures next to the headline.
+/// The minimum page widths for showing the period as a row of choices, the period in the header at all, and the panel
+/// next to the chart.
 constexpr int kWidthForPeriodRow = 1120; ///< Besides the title.
 constexpr int kWidthForPeriodInHeader = 1040;
 constexpr int kWidthForSidePanel = 900;
-constexpr int kWidthForSideFigures = 760;
 constexpr int kTitleWidthMax = 280; ///< The header cuts a longer one.
 
 } // namespace
@@ -87,7 +86,7 @@ void ActivityPage::makeCards() {
     auto* content = scroll->widget();
     m_missing = new widgets::StateView(content);
     m_missing->asCard();
-    m_headline = new HeadlineCard(content);
+    m_summary = new changes::SummaryCard(tr("Summary"), content);
     m_card = new ActivityCard({m_openMessages, m_sendAgain, m_clear}, m_showKeys, content);
     m_readers = new ReadersCard(cluster(), content);
     m_periodInHeader = new QWidget(this);
@@ -100,7 +99,7 @@ void ActivityPage::makeCards() {
     auto* cards = widgets::pageLayout(content);
     cards->addWidget(m_periodInPage);
     cards->addWidget(m_missing, 100);
-    cards->addWidget(m_headline);
+    cards->addWidget(m_summary);
     cards->addWidget(m_card);
     cards->addWidget(m_readers);
     cards->addStretch(1);
@@ -136,7 +135,6 @@ void ActivityPage::resizeEvent(QResizeEvent* event) {
     TopicPage::resizeEvent(event);
     fitPeriodChoice();
     m_card->setNarrow(width() < theme::scaled(this, kWidthForSidePanel));
-    m_headline->setNarrow(width() < theme::scaled(this, kWidthForSideFigures));
     emit headerChanged();
 }
 
@@ -172,7 +170,7 @@ void ActivityPage::showTopic() {
     else
         explainMissingTopic(m_missing);
     m_missing->setVisible(!isKnown);
-    m_headline->setVisible(isKnown);
+    m_summary->setVisible(isKnown);
     m_card->setVisible(isKnown);
     m_readers->setVisible(isKnown || m_readers->table()->shownCount() > 0); // Commits can outlive their topic.
     showActivity();
@@ -206,30 +204,20 @@ void ActivityPage::showActivity() {
         m_activity.reset();
     m_card->setActivity(m_activity, cluster()->groups().data);
     if (m_activity) {
-        m_headline->showActivity(*m_activity, periodTitle(), m_axis->nowMs());
+        m_summary->setSummary(summaryOfActivity(*m_activity, m_axis->nowMs()));
         return;
     }
-    QString headline = tr("Loading earlier activity…");
-    QString detail;
+    models::Summary summary{.headline = tr("Loading earlier activity…")};
     if (m_past->state() == PastRequest::State::Failed) {
-        headline = tr("Earlier activity could not be loaded.");
-        detail = shell::failureSentence(m_past->error());
+        summary.headline = tr("Earlier activity could not be loaded.");
+        summary.sentences.append(shell::failureSentence(m_past->error()));
     } else if (m_past->state() == PastRequest::State::Cancelled) {
-        headline = tr("Loading earlier activity was cancelled.");
+        summary.headline = tr("Loading earlier activity was cancelled.");
     } else if (cluster()->state() != models::session::SessionState::Connected) {
-        headline = tr("Earlier activity is unknown until the cluster answers.");
+        summary.headline = tr("Earlier activity is unknown until the cluster answers.");
     }
-    m_headline->showWithout(headline, detail, periodTitle());
+    m_summary->setSummary(summary);
     m_card->chart()->setEmptyText(tr("Not read yet"));
-}
-
-QString ActivityPage::periodTitle() const {
-    const QHash<QString, QString> titles{{u"15min"_s, tr("Last 15 minutes")},
-                                         {u"1h"_s, tr("Last hour")},
-                                         {u"6h"_s, tr("Last 6 hours")},
-                                         {u"1d"_s, tr("Last 24 hours")},
-                                         {u"7d"_s, tr("Last 7 days")}};
-    return titles.value(m_period->period(), tr("In this period"));
 }
 
 void ActivityPage::updateActions() {
@@ -308,8 +296,7 @@ models::Certainty ActivityPage::certainty() const {
 QStringList ActivityPage::status() const {
     if (!m_activity)
         return {};
-    return {tr("Counted from offsets, by message timestamp"),
-            tr("Updated at %1").arg(charts::momentLabel(m_activity->readMs, m_axis->nowMs()))};
+    return {tr("Updated at %1").arg(charts::momentLabel(m_activity->readMs, m_axis->nowMs()))};
 }
 
 shell::Location ActivityPage::location() const {
@@ -320,7 +307,7 @@ shell::Location ActivityPage::location() const {
 }
 
 QWidget* ActivityPage::firstFocus() {
-    if (place().view.contains(u"selected"_s) || m_card->isHidden())
+    if (!m_readers->table()->isHidden() && (place().view.contains(u"selected"_s) || m_card->isHidden()))
         return m_readers->table();
     return m_card->chart();
 }

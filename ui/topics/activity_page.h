@@ -8,6 +8,9 @@
 namespace models::activity {
 class PastRequest;
 }
+namespace ui::changes {
+class SummaryCard;
+}
 namespace ui::charts {
 class PeriodChoice;
 class TimeAxis;
@@ -16,7 +19,6 @@ class TimeAxis;
 namespace ui::topics {
 
 class ActivityCard;
-class HeadlineCard;
 class ReadersCard;
 
 class ActivityPage : public TopicPage {
@@ -47,7 +49,6 @@ private:
     void showActivity();
     void updateActions();
     [[nodiscard]] bool isOfThisView(const TopicActivity& activity) const;
-    [[nodiscard]] QString periodTitle() const;
 
     /// The selection, or the whole period without one. It needs an activity.
     [[nodiscard]] Steps chosenSteps() const;
@@ -66,7 +67,7 @@ private:
     QString m_shownPeriod;
     bool m_isShown = false; ///< Unlike isVisible(), it is false while the window is minimized.
 
-    HeadlineCard* m_headline = nullptr;
+    changes::SummaryCard* m_summary = nullptr;
     ActivityCard* m_card = nullptr;
     ReadersCard* m_readers = nullptr;
     widgets::StateView* m_missing = nullptr;

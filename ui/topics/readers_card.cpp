@@ -56,10 +56,6 @@ models::series::SeriesKey timeBehindKey(const QString& group) {
     return {models::series::Quantity::TimeBehind, models::series::Scope::Group, group};
 }
 
-models::PlainCell figureCell(const models::Figure& figure, const QString& text) {
-    return {models::qualifiedShort(text, figure.certainty), static_cast<double>(figure.value)};
-}
-
 models::PlainCell verdictCell(const models::session::Group& group, const models::diagnosis::Diagnosis& diagnosis,
                               const models::problems::Problem* problem) {
     const auto status = models::diagnosis::statusOf(group, diagnosis, problem);
@@ -104,8 +100,8 @@ ReaderRow readerRow(const models::session::Group& group, const models::diagnosis
              verdictCell(group, diagnosis, problem),
              {},
              models::countCell(group.error ? -1 : members.size()),
-             figureCell(lag, models::format::count(lag.value)),
-             figureCell(oldest, models::groups::lagTimeText(oldest)),
+             models::doubtedCell(lag, models::format::count(lag.value)),
+             models::doubtedCell(oldest, models::groups::lagTimeText(oldest)),
              {models::groups::stateText(group)},
              models::stateCell(diagnosis.cause() == models::diagnosis::Cause::None ? QString() : diagnosis.headline(),
                                CellState::Quiet)}};
@@ -129,6 +125,8 @@ QList<models::Column> readerColumns() {
 
 QVariant cellOf(const ReaderRow& row, int column, int role) {
     const auto& cell = row.cells.at(column);
+    if (role == models::kDoubtRole)
+        return cell.doubt;
     if (role == Qt::ToolTipRole && column == VerdictColumn)
         return row.cells.at(ReasonColumn).text;
     if (role == Qt::ToolTipRole && column == LineColumn && row.line.contains(-1))
@@ -252,8 +250,14 @@ void ReadersCard::refresh() {
     for (qsizetype i = 0; i < lineCount; ++i)
         rows[i].line = timeBehindOf(rows[i].id());
     m_model->setRows(rows);
-    explainList(rows.size());
-    const int rowsShown = rows.isEmpty() ? 2 : static_cast<int>(std::min<qsizetype>(rows.size(), kRowsShownMax));
+    m_table->setVisible(!rows.isEmpty());
+    body()->setContentsMargins(1, 12, 1, rows.isEmpty() ? 12 : 4);
+    if (rows.isEmpty()) {
+        explainEmptyList();
+        return;
+    }
+    setNote({});
+    const auto rowsShown = static_cast<int>(std::min<qsizetype>(rows.size(), kRowsShownMax));
     m_table->setFixedHeight(m_table->horizontalHeader()->sizeHint().height() + rowsShown * theme::of(this).rowHeight());
 }
 
@@ -278,20 +282,10 @@ QList<int> ReadersCard::timeBehindOf(const QString& group) const {
     return line;
 }
 
-void ReadersCard::explainList(qsizetype count) {
+/// The page's header says why groups may be missing.
+void ReadersCard::explainEmptyList() {
     const auto groups = m_session->groups();
-    const int n = static_cast<int>(count);
-    if (!groups) {
-        setNote({});
-        m_table->setEmptyText(tr("The cluster has not listed its groups yet."));
-    } else if (groups->completeness.isExact()) {
-        setNote(count > 0 ? tr("%Ln group(s)", nullptr, n) : QString());
-        m_table->setEmptyText(tr("No group reads this topic. Consumers without a group are not listed."));
-    } else {
-        const QString reason = groups->completeness.reason;
-        setNote(count > 0 ? tr("%Ln group(s). There may be more, because %1.", nullptr, n).arg(reason) : QString());
-        m_table->setEmptyText(tr("No known group reads this topic. There may be some, because %1.").arg(reason));
-    }
+    setNote(groups && groups->completeness.isExact() ? tr("No consumer group") : tr("Unknown"));
 }
 
 QStringList ReadersCard::firstGroups() const {

@@ -34,7 +34,7 @@ signals:
 
 private:
     void refresh();
-    void explainList(qsizetype count);
+    void explainEmptyList();
     [[nodiscard]] QList<int> timeBehindOf(const QString& group) const;
 
     models::session::ClusterSession* m_session;

@@ -8,8 +8,9 @@
 class QBoxLayout;
 
 namespace ui::widgets {
+class DoubtedLabel;
 class PlainLabel;
-}
+} // namespace ui::widgets
 
 namespace ui::topics {
 
@@ -29,23 +30,16 @@ public:
     void setNarrow(bool isNarrow);
 
 private:
-    /// A line with a name on the left and a value on the right.
-    struct Line {
-        widgets::PlainLabel* name = nullptr;
-        widgets::PlainLabel* value = nullptr;
-        /// An empty value leaves the line blank, so that nothing moves while the user drags.
-        void set(const QString& nameText, const QString& valueText, const QString& explanation = {}) const;
-    };
-    Line addLine(QBoxLayout* column);
+    void showAmount(const TopicActivity& activity, const Steps& steps);
+    void showReaders(const ReadBy& read);
 
     QBoxLayout* m_layout;
     widgets::PlainLabel* m_title;
     QWidget* m_clear;
     widgets::PlainLabel* m_time;
-    widgets::PlainLabel* m_amount;
+    widgets::DoubtedLabel* m_amount;
     widgets::PlainLabel* m_weekBefore;
-    widgets::PlainLabel* m_arrivals;
-    QList<Line> m_lines;
+    widgets::DoubtedLabel* m_readBy;
 };
 
 } // namespace ui::topics

@@ -31,7 +31,8 @@ class TopicActivityTest : public QObject {
     }
     static QString textOf(TopicReading& reading) {
         const auto made = activityOf(reading);
-        return (made.headline + u" | "_s + made.detail).simplified();
+        const QString doubt = made.doubt.isEmpty() ? QString() : u" ~ "_s + made.doubt;
+        return QString(made.headline + u" | "_s + made.detail + doubt).simplified();
     }
 
 private slots:
@@ -64,7 +65,7 @@ private slots:
         TopicReading reading(6);
         reading.write(0, 6);
         reading.partition(1).hasLeader = false;
-        QCOMPARE(textOf(reading), u"About 60 messages in the known part of this period. | "
+        QCOMPARE(textOf(reading), u"About 60 messages in the known part of this period. | ~ "
                                   "A part of the period is unknown because partition 1 has no reachable leader."_s);
     }
 
@@ -101,12 +102,12 @@ private slots:
                                   "The same period a week earlier had 600."_s);
         reading.logs.clear();
         reading.write(0, 6);
-        QCOMPARE(textOf(reading), u"60 messages in this period. That is far fewer than a week earlier. | "
+        QCOMPARE(textOf(reading), u"60 messages in this period. | That is far fewer than a week earlier. "
                                   "The same period a week earlier had 600."_s);
         reading.logs.clear();
         reading.partition().begin = 599;
         QCOMPARE(textOf(reading),
-                 u"60 messages in this period. They arrived steadily, at about 10 messages every 10 min. |"_s);
+                 u"60 messages in this period. | They arrived steadily, at about 10 messages every 10 min."_s);
         QCOMPARE(activityOf(reading).sum(0, 6).weekBefore, -1);
     }
 
@@ -116,7 +117,7 @@ private slots:
                  u"The messages of this period cannot be counted. | That is because the topic does not exist."_s);
         reading.write(0, 6);
         reading.partition().begin = 25;
-        QCOMPARE(textOf(reading), u"At least 30 messages in this period. | "
+        QCOMPARE(textOf(reading), u"At least 30 messages in this period. | ~ "
                                   "A part of the period is unknown because older messages have been deleted."_s);
         const auto made = activityOf(reading);
         QVERIFY(made.steps[0].knowledge == activity::Knowledge::Unknown && !made.isEmpty);

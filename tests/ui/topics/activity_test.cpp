@@ -3,6 +3,7 @@
 #include "ui/theme/style.h"
 #include "ui/topics/activity_card.h"
 #include "ui/topics/activity_chart.h"
+#include "ui/widgets/doubt.h"
 
 #include <QAction>
 #include <QLabel>
@@ -84,7 +85,44 @@ private slots:
         QVERIFY(amountOf(activity, {1, 2}).isNone() && !amountOf(activity, {0, 2}).isNone());
         QCOMPARE(doubtsOf(activity, {0, 10}).join(u' '), u"The hatched time is unknown, because it was deleted. "
                                                          "Counts are approximate, because it is compacted."_s);
+        QCOMPARE(amountOf(activity, {0, 10}).shortText(), u"40"_s);
         QCOMPARE(weekBeforeText(activity, {0, 10}), QString());
+        activity.steps[2].weekBefore = 0;
+        QCOMPARE(weekBeforeText(activity, {2, 3}), QString());
+    }
+
+    void theSummaryHasOnlyFiguresThatAreKnown() {
+        auto activity = steady({5, 7});
+        activity.doubt = u"It is compacted."_s;
+        auto summary = summaryOfActivity(activity, activity.readMs);
+        QVERIFY(summary.figures.isEmpty() && summary.sentences.isEmpty());
+        QCOMPARE(summary.doubt, activity.doubt);
+
+        activity.partitions[0].lastMessageMs = activity.readMs - 12'000;
+        activity.retentionMs = -1;
+        summary = summaryOfActivity(activity, activity.readMs);
+        QCOMPARE(summary.figures.size(), 2);
+        QCOMPARE(summary.figures[0].value, u"12 s ago"_s);
+        QVERIFY(!summary.figures[0].doubt.isEmpty());
+        QCOMPARE(summary.figures[1].value, u"no time limit"_s);
+        activity.lastMessageMs = activity.partitions[0].lastMessageMs;
+        QCOMPARE(summaryOfActivity(activity, activity.readMs).figures[0].doubt, QString());
+    }
+
+    void thePanelDoesNotRepeatTheHeadlinesTotal() {
+        Shown shown;
+        const auto says = [&shown](const QString& start) {
+            return std::ranges::any_of(shown.card.findChildren<QLabel*>(), [&start](const QLabel* label) {
+                return label->isVisible() && label->text().startsWith(start);
+            });
+        };
+        QVERIFY(says(u"30 message"_s));
+        auto activity = steady({1, 2});
+        activity.headlineHasTotal = true;
+        shown.card.setActivity(std::make_shared<TopicActivity>(activity), nullptr);
+        QVERIFY(!says(u"30 message"_s));
+        shown.card.select({kStartMs, kStartMs + 2 * kStepMs});
+        QVERIFY(says(u"6 message"_s));
     }
 
     void theKnownPartitionsOfAnUnknownStepCount() {
@@ -118,15 +156,15 @@ private slots:
     void thePanelWarnsThatTheListMayHaveFewerMessages() {
         Shown shown;
         const auto warns = [&shown] {
-            return std::ranges::any_of(shown.card.findChildren<QLabel*>(), [](const QLabel* label) {
-                return label->isVisible() && label->text().contains(u"may show fewer");
+            return std::ranges::any_of(shown.card.findChildren<ui::widgets::Doubt*>(), [](const QWidget* doubt) {
+                return doubt->isVisible() && doubt->accessibleDescription().contains(u"may show fewer");
             });
         };
         QVERIFY(!warns());
         auto activity = steady({1, 2});
         activity.steps[9].isExact = false;
         shown.card.setActivity(std::make_shared<TopicActivity>(activity), nullptr);
-        QVERIFY(warns());
+        QTRY_VERIFY(warns());
         shown.drag(shown.chart->xOf(3), shown.chart->xOf(6));
         QVERIFY(!warns());
     }

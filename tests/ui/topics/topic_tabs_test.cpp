@@ -65,6 +65,8 @@ private slots:
         cluster.groups.completeness = Certainty::atLeast(u"broker 2 does not answer"_s);
         session::SessionFiller::show(cluster.session, {}, *cluster.session.topics().data, cluster.groups, 2);
         QCOMPARE(page.header().pills.value(0).text, u"groups may be missing"_s);
+        page.open({u"here"_s, u"activity"_s, u"unread"_s, {}});
+        QVERIFY(table->isHidden());
         QCOMPARE(cluster.context.registry.problems(), QStringList());
     }
 
