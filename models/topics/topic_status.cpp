@@ -57,9 +57,10 @@ HealthStatus statusOf(PartitionProblem problem, int count, const Certainty& cert
         break;
     }
     const Certainty shown = session::problemCount(count, certainty).certainty;
-    if (shown.kind == Certainty::Kind::Stale)
+    if (shown.kind == Certainty::Kind::Stale) {
         status.level = HealthLevel::Unknown;
-    status.text = qualifiedShort(status.text, shown);
+        status.text = qualifiedShort(status.text, shown);
+    }
     status.explanation = joined(status.explanation, explanation(shown));
     return status;
 }

@@ -17,7 +17,7 @@ HealthStatus statusOf(const session::Partition& partition);
 /// The kinds of partition that are counted, from the worst to the mildest.
 enum class PartitionProblem { Offline, LeaderSilent, UnderMinIsr, UnderReplicated };
 int countOf(PartitionProblem problem, const session::Topic& topic);
-/// Words a count that is greater than 0, such as "at least 3 partitions without a leader".
+/// Words a count that is greater than 0, such as "3 partitions without a leader". Its explanation has the doubt.
 HealthStatus statusOf(PartitionProblem problem, int count, const Certainty& certainty);
 
 } // namespace models::topics

@@ -43,8 +43,23 @@ QString stateName(session::HealthLevel level) {
 }
 
 /// A stale figure stays plain: the page says once that all of them are.
-QString figureText(qint64 value, const QString& text, const Certainty& certainty) {
-    return value < 0 || certainty.kind == Certainty::Kind::Stale ? text : qualifiedShort(text, certainty);
+Figure unlessStale(qint64 value, const Certainty& certainty) {
+    return {value, certainty.kind == Certainty::Kind::Stale ? Certainty() : certainty};
+}
+
+/// The figure of the column Messages or Size.
+Figure amountIn(const Topic& topic, int column) {
+    return column == TopicTableModel::MessagesColumn ? unlessStale(topic.messages, topic.messageCertainty)
+                                                     : unlessStale(topic.bytes, topic.byteCertainty);
+}
+
+bool showsAmount(int column) {
+    return column == TopicTableModel::MessagesColumn || column == TopicTableModel::BytesColumn;
+}
+
+/// An amount that has not been read yet has no reason.
+QString amountDoubtOf(const Figure& amount) {
+    return amount.value < 0 && amount.certainty.reason.isEmpty() ? QString() : explanation(amount.certainty);
 }
 
 QVariant toolTipOf(const TopicRow& row, int column) {
@@ -54,10 +69,6 @@ QVariant toolTipOf(const TopicRow& row, int column) {
         text = topic.name;
     else if (column == TopicTableModel::StateColumn)
         text = statusOf(topic).explanation;
-    else if (column == TopicTableModel::MessagesColumn && topic.messages >= 0)
-        text = explanation(topic.messageCertainty);
-    else if (column == TopicTableModel::BytesColumn && topic.bytes >= 0)
-        text = explanation(topic.byteCertainty);
     else if (column == TopicTableModel::LastWriteColumn && row.use.lastWriteMs.value > 0)
         text = format::dateTime(row.use.lastWriteMs.value);
     else if (column == TopicTableModel::ReadersColumn)
@@ -92,15 +103,19 @@ double keptMs(const session::TopicRetention& retention) {
 }
 
 PlainCell amountCell(qint64 value, const QString& text, const Certainty& certainty) {
-    return {.text = figureText(value, text, certainty),
+    return {.text = value < 0 ? text : qualifiedShort(text, unlessStale(value, certainty).certainty),
             .number = static_cast<double>(value),
             .json = toJson(Figure{value, certainty})};
 }
 
+QString withTier(const Topic& topic, const QString& size) {
+    const bool isTiered = topic.bytes >= 0 && topic.retention && topic.retention->tiered;
+    return isTiered ? TopicTableModel::tr("%1 local").arg(size) : size;
+}
+
 PlainCell topicSizeCell(const Topic& topic) {
     PlainCell cell = amountCell(topic.bytes, format::bytes(topic.bytes), topic.byteCertainty);
-    if (topic.bytes >= 0 && topic.retention && topic.retention->tiered)
-        cell.text = TopicTableModel::tr("%1 local").arg(cell.text);
+    cell.text = withTier(topic, cell.text);
     return cell;
 }
 
@@ -179,6 +194,14 @@ QVariant topicValueOf(const TopicRow& row, TopicTableModel::ColumnIndex column, 
         return stateRank(topic);
     if (role == NumberRole && showsUse(column))
         return {};
+    // The window underlines a doubt instead of giving it a sign, and says only once that all replicas are in sync.
+    if (role == Qt::DisplayRole && column == TopicTableModel::MessagesColumn)
+        return figureText(amountIn(topic, column), format::count(topic.messages));
+    if (role == Qt::DisplayRole && column == TopicTableModel::BytesColumn)
+        return withTier(topic, figureText(amountIn(topic, column), format::bytes(topic.bytes)));
+    if (role == Qt::DisplayRole && column == TopicTableModel::StateColumn && topic.moving == 0 &&
+        statusOf(topic).level == session::HealthLevel::Good)
+        return QString();
     const PlainCell cell = TopicTableModel::plainCell(row, column);
     if (role != Qt::DisplayRole && cell.number)
         return *cell.number;
@@ -323,6 +346,8 @@ QVariant TopicTableModel::cellOf(const TopicRow& row, int column, int role) {
     case Qt::ToolTipRole:
         return toolTipOf(row, column);
     case kDoubtRole:
+        if (showsAmount(column))
+            return amountDoubtOf(amountIn(row.topic, column));
         return showsUse(column) ? useDoubtOf(row.use, column) : QVariant();
     // Whoever filters by "test" and deletes the result does not mean the topics that a test's group reads.
     case kFilterRole:
@@ -361,8 +386,8 @@ void PartitionTableModel::setTopic(const QString& topic) {
 void PartitionTableModel::take() {
     const Topic* topic = m_session != nullptr && m_session->topics() ? m_session->topics()->find(m_topic) : nullptr;
     const CellFunction compactedCellOf = [](const Partition& row, int column, int role) -> QVariant {
-        if (column == MessagesColumn && role == Qt::DisplayRole && !row.leaderSilent && row.messages() > 0)
-            return qualifiedShort(format::count(row.messages()), Certainty::atMost({}));
+        if (column == MessagesColumn && role == kDoubtRole && !row.leaderSilent && row.messages() > 0)
+            return explanation(Certainty::atMost(tr("compaction removes messages")));
         return cellOf(row, column, role);
     };
     const CellFunction tieredCellOf = [](const Partition& row, int column, int role) -> QVariant {
@@ -388,6 +413,10 @@ QVariant PartitionTableModel::cellOf(const Partition& row, int column, int role)
         if (const QString text = statusOf(row).explanation; column == StateColumn && !text.isEmpty())
             return text;
         return {};
+    case kDoubtRole:
+        if (row.leaderSilent && (column == NextColumn || column == MessagesColumn || column == BytesColumn))
+            return explanation(Certainty::atLeast(tr("the leader does not answer")));
+        return {};
     case Qt::DisplayRole:
     case SortRole:
     case NumberRole: break;
@@ -398,7 +427,7 @@ QVariant PartitionTableModel::cellOf(const Partition& row, int column, int role)
     // Without an answer from the leader, the last reading is only a lower bound.
     const Certainty certainty = row.leaderSilent ? Certainty::atLeast({}) : Certainty();
     const auto reading = [&](qint64 value, const QString& text) {
-        return number(value, figureText(value, text, certainty));
+        return number(value, figureText({value, certainty}, text));
     };
     switch (column) {
     case PartitionColumn: return number(row.id, QString::number(row.id));

@@ -105,7 +105,7 @@ class StoryTest : public QObject, tests::StoryHands {
         m_desktop->key(u"ctrl+shift+b"_s);
         EXPECT(u"it is back"_s, isUp(sight, 2), 60'000);
         goTo(u"topics"_s, u"topics"_s);
-        EXPECT(u"every replica is in sync again"_s, sight.row(u"Topics"_s, u"orders"_s).join(u' ').contains(u"all replicas in sync"_s), 60'000);
+        EXPECT(u"every replica is in sync again"_s, sight.says(u"^all replicas in sync$"_s), 60'000);
         QUICK();
     }
 

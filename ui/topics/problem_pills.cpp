@@ -6,6 +6,8 @@
 
 #include <QCoreApplication>
 
+#include <algorithm>
+
 namespace ui::topics {
 
 using namespace Qt::StringLiterals;
@@ -42,6 +44,10 @@ QList<shell::Pill> problemPills(const models::session::TopicsSnapshot& topics, c
                       status.explanation,
                       {cluster, u"topics"_s, {}, {{u"only"_s, isMinIsr ? u"under-min-isr"_s : u"faulty"_s}}}});
     }
+    const auto isFine = [](const models::session::Topic& topic) { return !topic.error && topic.health.isExact(); };
+    if (pills.isEmpty() && topics.health.isExact() && !topics.topics.isEmpty() &&
+        std::ranges::all_of(topics.topics, isFine))
+        pills.append({ProblemText::tr("all replicas in sync"), theme::Tone::Good});
     return pills;
 }
 

@@ -1,5 +1,5 @@
 #pragma once
-// The header pills of the topic list that count partitions with a problem. Pure.
+// The header pills of the topic list about the health of its partitions. Pure.
 
 #include "models/session/snapshots.h"
 #include "ui/shell/page.h"
@@ -7,7 +7,8 @@
 namespace ui::topics {
 
 /// Each pill links to the list, filtered to the topics that it counts. Unless `listsInternal`, partitions of internal
-/// topics are counted separately, so that no count exceeds the number of partitions shown beside it.
+/// topics are counted separately, so that no count exceeds the number of partitions shown beside it. If no
+/// partition has a problem, and all are known, one pill says so.
 QList<shell::Pill> problemPills(const models::session::TopicsSnapshot& topics, const QString& cluster,
                                 bool listsInternal);
 

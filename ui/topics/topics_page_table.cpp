@@ -5,7 +5,6 @@
 #include "models/series/metrics_store.h"
 #include "models/session/cluster_session.h"
 #include "models/topics/alter_config.h"
-#include "models/topics/topic_status.h"
 #include "models/topics/topic_table_model.h"
 #include "ui/topics/topic_actions.h"
 #include "ui/topics/topics_page.h"
@@ -124,7 +123,7 @@ void TopicsPage::setUpTable() {
 
 /// Names and warnings keep their room in a narrow window, and other columns are hidden instead.
 void TopicsPage::reserveWidths(const models::session::TopicsSnapshot& topics) {
-    constexpr int kNameMin = 170, kNameMax = 340, kCellPadding = 24, kWarningState = 240;
+    constexpr int kNameMin = 170, kNameMax = 340, kCellPadding = 24, kHealthyState = 60, kWarningState = 240;
     QString longest;
     for (const auto& topic : topics.topics)
         if (topic.name.size() > longest.size())
@@ -132,16 +131,13 @@ void TopicsPage::reserveWidths(const models::session::TopicsSnapshot& topics) {
     const auto& look = theme::of(this);
     const double name =
         QFontMetricsF(look.font(theme::Face::Medium)).horizontalAdvance(longest) / std::max(1.0, look.textScale);
-    const bool healthy = topics.health.isExact() && topics.underReplicated + topics.offline + topics.leaderSilent == 0;
-    const double healthyState = QFontMetricsF(look.font(theme::Face::Text))
-                                    .horizontalAdvance(models::topics::statusOf(models::session::Topic()).text) /
-                                std::max(1.0, look.textScale);
+    const bool healthy =
+        topics.health.isExact() && topics.underReplicated + topics.offline + topics.leaderSilent + topics.moving == 0;
     // The limit does not grow with the text, because a long name must leave room for the state.
     const int nameMax = std::max(kNameMin, qRound(kNameMax / std::max(1.0, look.textScale)));
-    const QHash<QString, int> least{
-        {u"name"_s, std::clamp(static_cast<int>(name) + kCellPadding, kNameMin, nameMax)},
-        {u"messages"_s, 110},
-        {u"state"_s, healthy ? static_cast<int>(healthyState) + kCellPadding : kWarningState}};
+    const QHash<QString, int> least{{u"name"_s, std::clamp(static_cast<int>(name) + kCellPadding, kNameMin, nameMax)},
+                                    {u"messages"_s, 110},
+                                    {u"state"_s, healthy ? kHealthyState : kWarningState}};
     // "Messages in" says much the same as "Bytes in", and the number of replicas hardly differs between topics.
     if (std::exchange(m_leastWidths, least) != least)
         m_table->setNarrow(least, {u"byteRate"_s, u"replicas"_s, u"recent"_s, u"format"_s, u"keeps"_s, u"partitions"_s,

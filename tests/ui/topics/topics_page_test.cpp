@@ -202,10 +202,26 @@ private slots:
         const auto state = [this] {
             return list()->model()->index(0, models::topics::TopicTableModel::StateColumn).data().toString();
         };
-        QTRY_COMPARE(state(), u"all replicas in sync"_s);
+        QTRY_COMPARE(list()->shownCount(), 1);
+        QCOMPARE(state(), QString());
+        QCOMPARE(m_page->header().pills.first().text, u"all replicas in sync"_s);
         SessionFiller::setState(*m_session, session::SessionState::Stale,
                                 {ErrorCode::Unreachable, {}, u"refused"_s, 0});
         QTRY_COMPARE(state(), u"state unknown"_s);
+        QVERIFY(m_page->header().pills.first().tone != ui::theme::Tone::Good);
+    }
+
+    void aBoundIsMarkedInTheWindowAndSignedInATerminal() {
+        using Model = models::topics::TopicTableModel;
+        session::Topic topic;
+        topic.name = u"customers"_s;
+        topic.messages = 300;
+        topic.messageCertainty = Certainty::atMost(u"it is compacted"_s);
+        Model model;
+        model.setTopics({topic});
+        QCOMPARE(model.index(0, Model::MessagesColumn).data().toString(), u"300"_s);
+        QVERIFY(model.index(0, Model::MessagesColumn).data(kDoubtRole).toString().contains(u"it is compacted"));
+        QCOMPARE(Model::plainCell(model.rowAt(0), Model::MessagesColumn).text, u"\u2264 300"_s);
     }
 
     void theFilterTakesPatternsAndIgnoresReaders() {
