@@ -37,6 +37,7 @@ struct Node {
     QString group = {};          ///< The consumer group that is folded into it.
     QString connectCluster = {}; ///< Of a connector.
     QStringList folded = {};     ///< An application's internal topics.
+    QStringList troubledTopics = {}; ///< Those that a reader's problem concerns. If it is empty, all of them.
 
     [[nodiscard]] bool isTopic() const { return kind == NodeKind::Topic || kind == NodeKind::DeadLetters; }
 };

@@ -142,8 +142,8 @@ void GraphBuilder::markDeadLetters(int topic) {
         return;
     }
     const auto plural = static_cast<int>(std::min<qint64>(letters.value, 1'000'000));
-    node.status = Text::tr("%1 dead letter(s)", nullptr, plural)
-                      .arg(qualifiedShort(format::count(letters.value), letters.certainty));
+    node.status =
+        Text::tr("%1 dead letter(s)", nullptr, plural).arg(qualified(format::count(letters.value), letters.certainty));
     node.problem = Text::tr("%1 holds dead letters").arg(node.name);
 }
 
@@ -207,9 +207,10 @@ void GraphBuilder::finish() {
         edge.to = position[edge.to];
         const Node& from = m_graph.nodes.at(edge.from);
         const Node& to = m_graph.nodes.at(edge.to);
+        const bool isConcerned = to.troubledTopics.isEmpty() || to.troubledTopics.contains(from.name);
         if (!from.isTopic())
             edge.severity = from.isSource ? from.severity : Severity::None;
-        else if (!to.isTopic() && (edge.lag.value != 0 || to.severity == Severity::Error))
+        else if (!to.isTopic() && isConcerned && (edge.lag.value != 0 || to.severity == Severity::Error))
             edge.severity = to.severity;
     }
     std::sort(m_graph.edges.begin(), m_graph.edges.end(),

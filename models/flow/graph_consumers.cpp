@@ -107,9 +107,10 @@ void GraphBuilder::describeLag(Node& node, const session::Group& group) const {
     // A connector or a query may have its own explanation, such as being paused.
     if (!node.status.isEmpty() || node.kind == NodeKind::Connector)
         return;
-    const QString lag = qualifiedShort(format::count(node.lag.value), node.lag.certainty);
-    node.summary = node.lag.value < 0 ? Text::tr("%1, lag unknown").arg(node.summary)
-                                      : Text::tr("%1, lag %2").arg(node.summary, lag);
+    const QString lag = format::count(node.lag.value);
+    const bool isKnown = node.lag.value >= 0 && figureText(node.lag, lag) == lag;
+    node.summary =
+        isKnown ? Text::tr("%1, lag %2").arg(node.summary, lag) : Text::tr("%1, lag unknown").arg(node.summary);
 }
 
 } // namespace models::flow

@@ -27,6 +27,9 @@ void addProblem(Node& node, const Problem& problem, qint64 nowMs) {
     if (isMuted || isExplained || isStale || node.severity != Severity::None)
         return;
     node.severity = problem.isSevere ? Severity::Error : Severity::Warning;
+    for (const auto& partition : problem.partitions)
+        node.troubledTopics.append(partition.topic);
+    node.troubledTopics.removeDuplicates();
     node.status = labelOf(problem);
     node.problem = Text::tr("%1: %2").arg(node.name, node.status.left(1).toLower() + node.status.mid(1));
 }

@@ -97,9 +97,9 @@ Node describeMirror(const mirrors::MirrorFlow& flow) {
               .name = (flow.isInbound() ? Text::tr("Mirror from %1") : Text::tr("Mirror to %1")).arg(flow.remote()),
               .summary = Text::tr("MirrorMaker 2"),
               .isSource = flow.isInbound()};
-    const QString delay = qualifiedShort(format::duration(flow.delayMs.value), flow.delayMs.certainty);
+    const QString delay = qualified(format::duration(flow.delayMs.value), flow.delayMs.certainty);
     if (flow.state == State::Copying) {
-        node.summary = Text::tr("MirrorMaker 2, %1 behind").arg(delay);
+        node.summary = Text::tr("Delay: %1").arg(delay);
     } else if (flow.state == State::Behind) {
         node.status = Text::tr("%1 behind").arg(delay);
         node.problem = Text::tr("the mirror from %1 is behind").arg(flow.remote());

@@ -340,11 +340,10 @@ void FlowPage::showState() {
         const bool isSure = m_content->whole.certainty.isExact() && m_content->pending.isEmpty();
         const QString doubt =
             m_content->pending.isEmpty() ? tr("Not everything could be checked") : tr("Still checking for problems…");
-        state->showEmpty(
-            isSure ? tr("No problems found") : doubt,
-            isSure ? tr("Failed connectors, groups that fall behind and dead letters would appear here.")
-                   : tr("Some parts of the flow have not been read, so Samsa cannot tell whether they have problems."),
-            m_clear, isSure ? u"check"_s : u"info"_s);
+        state->showEmpty(isSure ? tr("No problems found") : doubt,
+                         isSure ? tr("Failed connectors, groups that fall behind and dead letters would appear here.")
+                                : tr("Parts of the flow have not been read."),
+                         m_clear, isSure ? u"check"_s : u"info"_s);
     } else if (shown.isFiltered()) {
         state->showEmpty(tr("Nothing matches"), tr("No topic, group, application or connector matches the filter."),
                          m_clear, u"search"_s);
@@ -437,7 +436,7 @@ models::Certainty FlowPage::certainty() const {
 QStringList FlowPage::status() const {
     if (!m_content)
         return {};
-    QStringList parts{tr("Rates are messages per second")};
+    QStringList parts;
     if (m_content->whole.hiddenInternalTopics > 0)
         parts << tr("Internal topics are hidden");
     if (!m_content->pending.isEmpty())

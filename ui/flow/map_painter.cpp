@@ -3,6 +3,7 @@
 #include "ui/flow/wording.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/text_line.h"
+#include "ui/widgets/doubt.h"
 
 #include <QPainter>
 #include <cmath>
@@ -83,6 +84,8 @@ public:
             m_painter.drawRoundedRect(box, 4, 4);
             m_painter.setPen(hasProblem ? m_theme.toneInk(toneOf(edge.severity)) : m_theme.ink2);
             theme::drawLine(&m_painter, font, box, Qt::AlignCenter, line);
+            if (whole == lines.last() && isLagLabeled(edge) && !edge.lag.certainty.isExact())
+                widgets::drawDoubtLine(&m_painter, box.adjusted(3, 0, -3, 0).toRect(), m_theme);
             top += lineHeight;
         }
     }
@@ -130,11 +133,25 @@ public:
         paintText(nameFont, isUnknown ? m_theme.ink2 : m_theme.ink, title, name, Qt::ElideMiddle);
         line = {line.left(), line.bottom(), line.width(), 16 * m_unit};
         paintText(m_small, m_theme.ink2, line, summaryOf(node), Qt::ElideRight);
+        markDoubtedLag(node, line);
         line.translate(0, line.height());
         paintText(m_smallStrong, hasProblem ? m_theme.toneInk(tone) : m_theme.ink2, line, node.status, Qt::ElideRight);
     }
 
 private:
+    /// A group's summary, which is painted into `box`, ends with its lag.
+    void markDoubtedLag(const models::flow::Node& node, const QRectF& box) {
+        if (node.lag.value < 0 || node.lag.certainty.isExact())
+            return;
+        const QString summary = summaryOf(node);
+        const QString lag = models::format::count(node.lag.value);
+        if (!summary.endsWith(lag))
+            return;
+        const double right = box.left() + std::min<double>(box.width(), theme::textWidth(m_small, summary));
+        const double width = theme::textWidth(m_small, lag);
+        widgets::drawDoubtLine(&m_painter, QRectF(right - width, box.top(), width, box.height()).toRect(), m_theme);
+    }
+
     void paintText(const QFont& font, const QColor& color, const QRectF& box, const QString& text,
                    Qt::TextElideMode mode) {
         if (text.isEmpty())

@@ -38,7 +38,7 @@ models::PlainCell rateCell(double rate) {
 models::PlainCell lagCell(const models::Figure& lag) {
     if (lag == models::Figure())
         return {{}, -1};
-    return {models::qualifiedShort(models::format::count(lag.value), lag.certainty), static_cast<double>(lag.value)};
+    return models::doubtedCell(lag, models::format::count(lag.value));
 }
 
 models::PlainCell quietCell(const QString& text) {
@@ -78,14 +78,17 @@ QString summaryOf(const Node& node) {
     return node.rate < 0 ? node.summary : node.summary + u", "_s + models::format::rate(node.rate);
 }
 
+bool isLagLabeled(const Edge& edge) {
+    return edge.lag.value > 0 && edge.lag.certainty.kind < models::Certainty::Kind::Stale;
+}
+
 QStringList labelOf(const Edge& edge) {
     QStringList lines;
     if (edge.rate >= 0)
         lines << (edge.rate < 10'000 ? models::format::rate(edge.rate)
                                      : Wording::tr("%1/s").arg(models::format::countShort(edge.rate)));
-    if (edge.lag.value > 0 && edge.lag.certainty.kind != models::Certainty::Kind::Stale)
-        lines << Wording::tr("lag %1").arg(models::qualifiedShort(
-            models::format::countShort(static_cast<double>(edge.lag.value)), edge.lag.certainty));
+    if (isLagLabeled(edge))
+        lines << Wording::tr("lag %1").arg(models::format::countShort(static_cast<double>(edge.lag.value)));
     return lines;
 }
 
@@ -101,6 +104,8 @@ QString describe(const Graph& graph, int node) {
     const Node& shown = graph.nodes[node];
     QStringList lines{shown.isTopic() ? Wording::tr("Topic %1").arg(shown.name) : shown.name, summaryOf(shown),
                       shown.status};
+    if (shown.lag.value > 0)
+        lines << models::explanation(shown.lag.certainty);
     if (!before.isEmpty())
         lines << (shown.isTopic() ? Wording::tr("Written by %1") : Wording::tr("Reads %1")).arg(before.text());
     if (!after.isEmpty())
@@ -116,6 +121,8 @@ QString describe(const Graph& graph, const Edge& edge) {
     if (edge.lag != models::Figure())
         lines << Wording::tr("Lag: %1").arg(
             models::qualified(models::format::count(edge.lag.value), edge.lag.certainty));
+    if (isLagLabeled(edge) && !edge.lag.certainty.isExact())
+        lines << models::explanation(edge.lag.certainty);
     return (lines << models::flow::evidenceText(edge)).join(u'\n');
 }
 

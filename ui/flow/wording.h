@@ -18,6 +18,8 @@ QString iconOf(models::flow::NodeKind kind);
 theme::Tone toneOf(models::flow::Severity severity);
 /// The second line of a node: "6 partitions, 420/s".
 QString summaryOf(const models::flow::Node& node);
+/// Whether the last line of labelOf() is the lag.
+bool isLagLabeled(const models::flow::Edge& edge);
 /// The lines of an edge's label: its rate if that is known, and its lag unless that is zero or unknown.
 QStringList labelOf(const models::flow::Edge& edge);
 /// For tooltips and screen readers.

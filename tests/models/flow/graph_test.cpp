@@ -268,6 +268,21 @@ private slots:
         QCOMPARE(problemsOf(buildGraph(inputs)).size(), 0);
     }
 
+    void marksOnlyTheEdgesThatAProblemConcerns() {
+        MadeUpCluster cluster;
+        cluster.addTopic(u"refunds"_s, 0);
+        cluster.addTopic(u"shipments"_s, 0);
+        cluster.addGroup(u"accounting"_s, {u"refunds"_s, u"shipments"_s}, 7);
+        cluster.problems.append(models::problems::Problem{
+            .subject = u"accounting"_s, .isSevere = true, .startMs = 1000, .partitions = {{u"refunds"_s, 0}}});
+        const auto graph = buildGraph(cluster.inputs());
+        QStringList marked;
+        for (const auto& edge : graph.edges)
+            if (edge.severity == models::flow::Severity::Error)
+                marked.append(graph.nodes[edge.from].name);
+        QCOMPARE(marked, QStringList{u"refunds"_s});
+    }
+
     void showsWhatIsUpstreamAndDownstream() {
         MadeUpCluster cluster;
         for (const auto& name : {u"shop.a"_s, u"shop.b"_s, u"other"_s})

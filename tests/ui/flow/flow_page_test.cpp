@@ -217,7 +217,10 @@ private slots:
     void neverLabelsAnUnknownRateAsZero() {
         QCOMPARE(ui::flow::labelOf({}), QStringList());
         QCOMPARE(ui::flow::labelOf({.rate = 0, .lag = {12, models::Certainty::atLeast({})}}),
-                 QStringList({u"0/s"_s, u"lag ≥ 12"_s}));
+                 QStringList({u"0/s"_s, u"lag 12"_s}));
+        const models::flow::Graph graph{{{.id = u"topic:t"_s}, {.id = u"group:g"_s}}, {}};
+        const models::flow::Edge edge{.to = 1, .lag = {12, models::Certainty::atLeast(u"a leader is down"_s)}};
+        QVERIFY(ui::flow::describe(graph, edge).contains(u"a leader is down"));
     }
 };
 
