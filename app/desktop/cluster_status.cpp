@@ -109,8 +109,8 @@ ui::shell::SidebarEntry sidebarEntry(const ui::shell::PageRegistry& pages, const
                                      const ui::shell::Location& place) {
     const auto family = pages.subTabsOf(entry.kind);
     for (const auto* page : family.isEmpty() ? QList{&entry} : family)
-        if (const QString count = page->count ? page->count(place.cluster) : QString(); !count.isEmpty())
-            return {place, entry.title, count, entry.section, entry.icon, page->countWarns};
+        if (const auto count = page->count ? page->count(place.cluster) : ui::shell::PageCount(); !count.text.isEmpty())
+            return {place, entry.title, count.text, entry.section, entry.icon, page->countWarns, count.doubt};
     return {place, entry.title, {}, entry.section, entry.icon};
 }
 

@@ -181,9 +181,9 @@ QString ofDeadLetters(const Problem& problem) {
     const QString origin = detailOf(problem, u"origin"_s), consumer = detailOf(problem, u"consumer"_s);
     const int count = valuePlural(problem);
     if (origin.isEmpty() || consumer.isEmpty())
-        return ProblemText::tr("%1 holds %2 dead letter(s) that are still to be sent again.", nullptr, count)
+        return ProblemText::tr("%1 has %2 open dead letter(s).", nullptr, count)
             .arg(problem.subject, valueText(problem));
-    return ProblemText::tr("%1 message(s) of %2 failed in %3 and are still to be sent again.", nullptr, count)
+    return ProblemText::tr("%1 message(s) of %2 failed in %3.", nullptr, count)
         .arg(valueText(problem), origin, consumer);
 }
 

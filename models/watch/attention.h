@@ -36,6 +36,7 @@ struct ProblemRow {
     /// The records of the same groups' lag, which have no row and are not counted. They are muted with the others.
     QList<qint64> repeated = {};
     bool isRecovering = false; ///< Its problems look fine again. Such a row is not severe, and follows all others.
+    QString badgeDoubt = {};   ///< Why the badge's count is not exact.
     bool operator==(const ProblemRow&) const = default;
 };
 

@@ -54,7 +54,7 @@ QString sentenceOfRecord(const Problem& problem, const RowSource& source) {
     if (problem.kind == Problem::Kind::Expired) // The messages stay lost, whatever the group does now.
         return sentenceOf(problem);
     if (problem.isRecovering())
-        return Text::tr("%1 It looks fine now, and Samsa is checking that it stays that way.").arg(sentenceOf(problem));
+        return Text::tr("%1 It looks fine now.").arg(sentenceOf(problem));
     if (isOutdated(problem, source))
         return withLastSight(sentenceOf(problem), problem, source);
     if (problem.kind == Problem::Kind::Silent && problem.amount > 0)
@@ -167,7 +167,7 @@ ProblemRow rowOfSeveral(const QList<Problem>& problems) {
 }
 
 /// A badge counts the problems at its place, or their partitions or messages if the kind counts those.
-QString badgeOf(const KindSpec& spec, const QList<Problem>& problems) {
+void addBadge(ProblemRow& row, const KindSpec& spec, const QList<Problem>& problems) {
     const bool countsValue =
         spec.limit.role == problems::LimitSpec::Role::Filters &&
         (spec.limit.unit == problems::Unit::Partitions || spec.limit.unit == problems::Unit::Messages);
@@ -176,8 +176,9 @@ QString badgeOf(const KindSpec& spec, const QList<Problem>& problems) {
         sum.add(countsValue ? problem.value : Figure{1, isInDoubt(problem) ? Certainty::atMost({}) : Certainty()});
     const Figure count = sum.total();
     if (count.value <= 0)
-        return {};
-    return spec.badge.text(count.value).replace(u"%1"_s, qualifiedShort(format::count(count.value), count.certainty));
+        return;
+    row.badge = spec.badge.text(count.value).replace(u"%1"_s, format::count(count.value));
+    row.badgeDoubt = explanation(count.certainty);
 }
 
 QList<ProblemRow> rowsOfKind(const KindSpec& spec, const QList<Problem>& problems, const RowSource& source) {
@@ -188,13 +189,13 @@ QList<ProblemRow> rowsOfKind(const KindSpec& spec, const QList<Problem>& problem
         if (const Problem& newest = *std::ranges::max_element(problems, {}, &Problem::seenMs);
             isOutdated(newest, source))
             row.sentence = withLastSight(row.sentence, newest, source);
-        row.badge = badgeOf(spec, problems);
+        addBadge(row, spec, problems);
         return {row};
     }
     QList<ProblemRow> rows;
     for (const Problem& problem : problems) {
         rows.append(rowOfOne(problem, source));
-        rows.last().badge = badgeOf(spec, hasOwnPlaces ? QList{problem} : problems);
+        addBadge(rows.last(), spec, hasOwnPlaces ? QList{problem} : problems);
     }
     return rows;
 }
@@ -203,14 +204,14 @@ QList<ProblemRow> rowsOfRecovering(const KindSpec& spec, const QList<Problem>& p
     QList<ProblemRow> rows = rowsOfKind(spec, problems, source);
     for (ProblemRow& row : rows) {
         if (row.records.size() > 1) {
-            row.sentence = Text::tr("%Ln problem(s) look fine now, and Samsa is checking that they stay that way: %1.",
-                                    nullptr, static_cast<int>(row.records.size()))
+            row.sentence = Text::tr("%Ln problem(s) look fine now: %1.", nullptr, static_cast<int>(row.records.size()))
                                .arg(row.label);
             row.names.clear();
             row.button.place.view.remove(u"only"_s);
         }
         row.label = Text::tr("Recovering");
         row.badge.clear();
+        row.badgeDoubt.clear();
         row.isSevere = false;
         row.isRecovering = true;
     }

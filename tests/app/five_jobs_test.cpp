@@ -69,9 +69,10 @@ private slots:
 
     void giveReadAccess() {
         doJob([this](tests::CountingUser& user) {
-            user.open(u"orders"_s);
+            user.open(u"Access"_s);
             user.press(u"Give access…"_s);
             user.write("User", u"reporting"_s);
+            user.write("Topic", u"orders"_s);
             user.read(u"Then the client can do the whole job"_s);
             picture(u"preview"_s);
             user.press(u"Create login and give access"_s);

@@ -67,6 +67,9 @@ private slots:
         QCOMPARE(at("dev", "backups"), u"brokers settings state backups compare"_s);
         QCOMPARE(at("dev", "metrics"), u"brokers settings metrics state backups compare"_s);
         QCOMPARE(at("dev", "ksql"), u"connectors mirrors ksql"_s);
+        QVERIFY(!at("dev", "messages", "orders").contains(u"deadletters"));
+        QVERIFY(at("dev", "messages", "orders.DLT").contains(u"deadletters"));
+        QVERIFY(at("dev", "deadletters", "orders").contains(u"deadletters"));
         QCOMPARE(at("local:dev", "traffic"),
                  u"experiments checkup traffic client-connections fault-scripts segments metadata-log"_s);
         QCOMPARE(at("local:dev", "traffic", "billing-1"), u"client-checkup traffic client-connections"_s);

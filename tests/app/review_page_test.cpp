@@ -55,7 +55,7 @@ class ReviewPageTest : public QObject {
     static QString subTabCount(Rig& rig, const QString& key) {
         ui::shell::PageRegistry pages;
         app::desktop::registerPages(pages, rig.services());
-        return pages.find(u"review"_s)->subTab.count(key, {});
+        return pages.find(u"review"_s)->subTab.count(key, {}).text;
     }
     static QString contentOf(const QString& path) {
         QFile file(path);

@@ -21,7 +21,8 @@ QList<shell::PageSpec> pageSpecs(models::workbench::Services& services) {
          .icon = u"access"_s,
          .subTab = {u"access"_s, AccessPage::tr("ACLs"), 0},
          .keywords = u"acl acls grant permission permissions authorize allow deny principal"_s,
-         .topicLink = {AccessPage::tr("Give access…"), true, u"grant"_s}},
+         .topicLink =
+             {.text = AccessPage::tr("Give access…"), .isButton = true, .viewKey = u"grant"_s, .isUnderMore = true}},
         {.kind = u"users"_s,
          .title = {},
          .make = shell::clusterPage<UsersPage>(services),

@@ -16,14 +16,21 @@ QList<shell::PageSpec> pageSpecs(models::workbench::Services& services) {
                                     services.database, services.masks(session->key())},
                                    parent);
     };
-    const auto count = [&services](const QString& cluster, const QString& name) {
+    const auto count = [&services](const QString& cluster, const QString& name) -> shell::PageCount {
         const auto* session = services.session(cluster);
         if (session == nullptr || !session->topics())
-            return QString();
+            return {};
         const auto letters = models::deadletters::deadLetterCount(*session->topics(), name,
                                                                   models::deadletters::WaitingCounts::of(session));
-        return letters.value > 0 ? models::qualifiedShort(models::format::count(letters.value), letters.certainty)
-                                 : QString();
+        if (letters.value <= 0)
+            return {};
+        return {models::format::count(letters.value), models::explanation(letters.certainty)};
+    };
+    const auto suits = [&services](const QString& cluster, const QString& name) {
+        const auto* session = services.session(cluster);
+        return models::deadletters::isNamedForFailures(name) ||
+               (session != nullptr && session->topics() &&
+                !models::deadletters::failureTopicsOf(*session->topics(), name).isEmpty());
     };
     return {{.kind = u"deadletters"_s,
              .title = {},
@@ -31,7 +38,7 @@ QList<shell::PageSpec> pageSpecs(models::workbench::Services& services) {
              .about = shell::kAboutTopic,
              .requiresName = true,
              .icon = u"message"_s,
-             .subTab = {u"topic"_s, DeadLettersPage::tr("Dead letters"), 2, count},
+             .subTab = {u"topic"_s, DeadLettersPage::tr("Dead letters"), 2, count, suits},
              .keywords = u"dlq dlt failed retry poison"_s}};
 }
 

@@ -10,7 +10,7 @@ using namespace Qt::StringLiterals;
 QList<shell::PageSpec> pageSpecs(models::workbench::Services& services) {
     const auto count = [&services](const QString& cluster) {
         const auto* session = services.session(cluster);
-        return session != nullptr ? shell::groupCount(*session) : QString();
+        return session != nullptr ? shell::groupCount(*session) : shell::PageCount();
     };
     const auto make = [&services](shell::PageContext& context, auto* session, QWidget* parent) {
         return new GroupsPage(context, session, services.changes(session->key()), services.alerts(session->key()),

@@ -21,7 +21,8 @@ shell::Problem problemOfRow(const QString& cluster, const models::watch::Problem
             .badge = row.badge,
             .count = static_cast<int>(row.records.size()),
             .records = row.records + row.repeated,
-            .beganEarlier = row.beganEarlier};
+            .beganEarlier = row.beganEarlier,
+            .badgeDoubt = row.badgeDoubt};
 }
 
 } // namespace

@@ -54,8 +54,9 @@ public:
     void set(const HeaderSubTab& tab) {
         m_tab = tab;
         action()->setText(tab.title);
-        setToolTip({});
-        setAccessibleDescription(tab.current ? HeaderBar::tr("Current page") : tab.count);
+        setToolTip(plainToolTip(tab.countDoubt));
+        const QString state = tab.current ? HeaderBar::tr("Current page") : tab.count;
+        setAccessibleDescription(tab.countDoubt.isEmpty() ? state : state + QStringLiteral(". ") + tab.countDoubt);
         updateGeometry();
         update();
     }
@@ -78,7 +79,7 @@ private:
         const auto& t = theme::of(this);
         return {{Piece::text(m_tab.title, strong ? theme::Face::Medium : theme::Face::Text,
                              strong || underMouse() ? t.ink : t.ink2),
-                 Piece::text(m_tab.count, theme::Face::Small, t.ink3)},
+                 Piece::figure(m_tab.count, t.ink3, !m_tab.countDoubt.isEmpty())},
                 4,
                 8};
     }

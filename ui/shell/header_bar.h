@@ -21,6 +21,7 @@ struct HeaderSubTab {
     QString title;
     QString count;
     bool current = false;
+    QString countDoubt = {};
     bool operator==(const HeaderSubTab&) const = default;
 };
 

@@ -40,7 +40,7 @@ bool repeatsSubTab(const PageRegistry& pages, const PageSpec& spec) {
 
 /// Whether a topic's page has something to show. One that counts things, such as dead letters, must have some.
 bool hasContent(const PageSpec& spec, const QString& cluster, const QString& topic) {
-    return !topic.isEmpty() && (!spec.subTab.count || !spec.subTab.count(cluster, topic).isEmpty());
+    return !topic.isEmpty() && (!spec.subTab.count || !spec.subTab.count(cluster, topic).text.isEmpty());
 }
 
 } // namespace

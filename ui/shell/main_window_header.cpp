@@ -39,8 +39,12 @@ bool MainWindow::refreshTopicActions(const Location& here) {
 void MainWindow::addTopicButtons(PageHeader& header) const {
     header.actions << nullptr << m_pin << topicCommandsOf(page());
     header.quiet = header.actions;
-    if (models::ownerOfTopic(place().name) != models::TopicOwner::Kafka)
-        header.actions += m_topicButtons;
+    if (models::ownerOfTopic(place().name) == models::TopicOwner::Kafka)
+        return;
+    header.actions += m_topicButtons;
+    for (const PageSpec* spec : m_pages.topicButtons())
+        if (spec->topicLink.isUnderMore)
+            header.quiet.append(m_actions.find(u"topic."_s + spec->kind));
 }
 
 QList<const PageSpec*> MainWindow::applyFamily(PageHeader& header, const Location& here) const {
@@ -72,10 +76,11 @@ void MainWindow::refreshHeader() {
     PageHeader header = shown != nullptr ? shown->header() : PageHeader{};
     const QString title = header.title.isEmpty() ? u"Samsa"_s : tr("%1 - Samsa").arg(header.title);
     QList<HeaderSubTab> subTabs;
-    for (const PageSpec* spec : shown != nullptr ? applyFamily(header, here) : QList<const PageSpec*>())
-        subTabs.append({spec->kind, spec->subTab.title,
-                        spec->subTab.count ? spec->subTab.count(here.cluster, here.name) : QString(),
-                        spec->subTab.position == m_pages.find(here.kind)->subTab.position});
+    for (const PageSpec* spec : shown != nullptr ? applyFamily(header, here) : QList<const PageSpec*>()) {
+        const PageCount count = spec->subTab.count ? spec->subTab.count(here.cluster, here.name) : PageCount();
+        subTabs.append({spec->kind, spec->subTab.title, count.text,
+                        spec->subTab.position == m_pages.find(here.kind)->subTab.position, count.doubt});
+    }
     if (Action* save = shown != nullptr ? m_actions.find(saveActionOf(here.kind)) : nullptr) {
         header.actions.prepend(save);
         header.quiet.prepend(save);

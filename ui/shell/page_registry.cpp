@@ -39,6 +39,8 @@ QList<const PageSpec*> PageRegistry::subTabsAt(const Location& place) const {
     for (const PageSpec* member : subTabsOf(place.kind)) {
         if (!place.name.isEmpty() && !shown->about.isEmpty() && member->about != shown->about)
             continue;
+        if (member != shown && member->subTab.suits && !member->subTab.suits(place.cluster, place.name))
+            continue;
         const bool isListed =
             member == shown || !member->title.isEmpty() || !member->isListed || member->isListed(place.cluster);
         if (isListed && (tabs.isEmpty() || tabs.last()->subTab.position != member->subTab.position))

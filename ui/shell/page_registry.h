@@ -16,13 +16,26 @@ struct PageCommand {
 /// The sidebar leaves a gap between sections.
 enum class Section { Data, Services, Cluster };
 
+/// What stands after a page's title, such as "14". A text alone is a count without a doubt.
+struct PageCount {
+    PageCount() = default;
+    PageCount(QString shown, QString reason = {})
+        : text(std::move(shown))
+        , doubt(std::move(reason)) {}
+
+    QString text;
+    QString doubt; ///< Sentences that say why it is not exact.
+};
+
 /// Pages of one family are sub-tabs under one title, in the order of `position`. They share the Location's name.
 /// Pages with the same position are views of one sub-tab, which leads to the first of them.
 struct SubTab {
     QString family = {}; ///< Such as "topic", "send" or "groups". A page without a family may still have a title here.
     QString title = {};
     int position = 0;
-    std::function<QString(const QString& cluster, const QString& name)> count = {};
+    std::function<PageCount(const QString& cluster, const QString& name)> count = {};
+    /// Whether the sub-tab is listed for this name while another is open. The palette offers it in any case.
+    std::function<bool(const QString& cluster, const QString& name)> suits = {};
 };
 
 /// How a page is offered for one topic: by the palette, and perhaps by a button on all pages of that topic.
@@ -30,6 +43,7 @@ struct TopicLink {
     QString text = {}; ///< "Give access…"
     bool isButton = false;
     QString viewKey = {}; ///< The key of the view that names the topic. If it is empty, the Location's name does.
+    bool isUnderMore = false; ///< The button is an entry of the header's More.
 };
 
 struct PageSpec {
@@ -42,7 +56,7 @@ struct PageSpec {
     Factory make;
     QString about = {};        ///< What a Location's name is, if pages share it. Usually empty or kAboutTopic.
     bool requiresName = false; ///< The page has no list, so it always shows one named thing.
-    std::function<QString(const QString& cluster)> count = {}; ///< What the sidebar shows after the title.
+    std::function<PageCount(const QString& cluster)> count = {}; ///< What the sidebar shows after the title.
     QList<PageCommand> commands = {};
     Section section = Section::Data;
     QString icon = {}; ///< A name in resources/icons, for the sidebar and the tab.

@@ -5,6 +5,7 @@
 #include "ui/theme/keyboard_use.h"
 #include "ui/theme/style.h"
 #include "ui/theme/text_line.h"
+#include "ui/widgets/doubt.h"
 #include "ui/widgets/pill.h"
 
 #include <QPainter>
@@ -74,6 +75,10 @@ void paintPiece(QPainter* painter, const Piece& piece, const QRect& box, Qt::Lay
         painter->setPen(piece.color);
         theme::drawLine(painter, font, box, Qt::AlignVCenter | Qt::AlignLeading,
                         theme::elided(font, models::format::inOrder(piece.value), Qt::ElideRight, box.width()));
+        if (piece.isDoubted) {
+            const QSize size(box.width(), QFontMetrics(font).height() + 2);
+            widgets::drawDoubtLine(painter, QStyle::alignedRect(direction, Qt::AlignCenter, size, box), theme);
+        }
         break;
     }
     case Piece::Kind::Icon:

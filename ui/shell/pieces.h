@@ -17,9 +17,14 @@ struct Piece {
     int size = 0;      ///< The width of anything but text.
     int yields = 0;    ///< Where room is short, the text with the highest number is cut first. 0 is never cut.
     double share = -1; ///< The progress, or -1 if it is unknown.
+    bool isDoubted = false; ///< The text gets the dotted line. Its owner gives the reason.
 
     static Piece text(const QString& text, theme::Face face, const QColor& color, int yields = 0) {
         return {Kind::Text, text, color, face, 0, yields};
+    }
+    /// A small count or note.
+    static Piece figure(const QString& text, const QColor& color, bool isDoubted) {
+        return {.value = text, .color = color, .face = theme::Face::Small, .isDoubted = isDoubted};
     }
     static Piece icon(const QString& name, const QColor& color, int size = 15) {
         return {.kind = Kind::Icon, .value = name, .color = color, .size = size};

@@ -21,6 +21,7 @@ struct Problem {
     int count = 1;              ///< How many problems it stands for. Many of one kind are folded into one.
     QList<qint64> records = {}; ///< Their IDs in the cluster's ProblemLog. Without any, it cannot be muted.
     bool beganEarlier = false;  ///< It began before `sinceMs`, when Samsa was not watching.
+    QString badgeDoubt = {};    ///< Why the badge's count is not exact.
     bool operator==(const Problem&) const = default;
 };
 

@@ -41,7 +41,7 @@ PieceLine lineOfRow(const SidebarRow& row, int width, const theme::Theme& t) {
     using theme::Face;
     const Piece name = Piece::text(row.text, row.current ? Face::Medium : Face::Text, row.current ? t.ink : t.ink2, 1);
     const bool isTrouble = row.tone != theme::Tone::Neutral;
-    const Piece note = Piece::text(row.note, Face::Small, isTrouble ? t.toneInk(row.tone) : t.ink3);
+    const Piece note = Piece::figure(row.note, isTrouble ? t.toneInk(row.tone) : t.ink3, row.isNoteDoubted);
     if (row.isHeading)
         return {{Piece::text(row.text, Face::Small, t.ink3, 1), Piece::stretch(), note}, 8};
     const Piece icon = row.isCluster ? Piece::mark(row.location.cluster, 15)
@@ -52,7 +52,7 @@ PieceLine lineOfRow(const SidebarRow& row, int width, const theme::Theme& t) {
         static const QRegularExpression number(u"\\d([\\d.,]*\\d)?"_s);
         line.pieces.last() = Piece::icon(isTrouble ? u"warning"_s : u"info"_s, note.color, 13);
         if (isTrouble)
-            line.pieces.append(Piece::text(number.match(row.note).captured(), Face::Small, note.color));
+            line.pieces.append(Piece::figure(number.match(row.note).captured(), note.color, row.isNoteDoubted));
     }
     return line;
 }
@@ -519,7 +519,7 @@ void Sidebar::showRowMenu(const QPoint& position) {
     menu->addAction(isPinned(row.text) ? tr("Unpin") : tr("Pin"), this, [this, row] { togglePin(row.text); });
     for (const bool isButton : {false, true}) {
         menu->addSeparator();
-        for (const PageSpec* spec : isButton ? m_pages.topicButtons() : m_pages.subTabsOf(kTopicHome))
+        for (const PageSpec* spec : isButton ? m_pages.topicButtons() : m_pages.subTabsAt(row.location))
             menu->addAction(isButton ? spec->topicLink.text : spec->subTab.title, this,
                             [this, place = spec->placeFor(m_here.cluster, row.text)] { emit chosen(place); });
     }

@@ -19,6 +19,7 @@ struct SidebarEntry {
     Section section = Section::Data;
     QString icon = {};
     bool countWarns = false;
+    QString countDoubt = {};
     bool operator==(const SidebarEntry&) const = default;
 };
 struct SidebarCluster {

@@ -16,10 +16,14 @@ struct SidebarText {
     Q_DECLARE_TR_FUNCTIONS(SidebarHealth)
 };
 
-QString sidebarCount(qint64 count, const Certainty& own, const ClusterSession& session) {
+PageCount sidebarCount(qint64 count, const Certainty& own, const ClusterSession& session) {
     const Certainty certainty = session.brokers() ? models::weakest(own, session.brokers()->certainty) : own;
     const bool saysNothing = count == 0 && !certainty.isExact();
-    return models::qualifiedShort(models::format::count(count), saysNothing ? Certainty::unknown({}) : certainty);
+    return {models::format::count(saysNothing ? -1 : count), models::explanation(certainty)};
+}
+
+Certainty hiddenFromLogin() {
+    return Certainty::atLeast(SidebarText::tr("this login may not see all of them"));
 }
 
 } // namespace
@@ -50,23 +54,23 @@ void showHealth(SidebarCluster& row, const ClusterSession& session) {
         row.stateText = row.stateText.isEmpty() ? problem : SidebarText::tr("%1; %2").arg(row.stateText, problem);
 }
 
-QString topicCount(const ClusterSession& session) {
+PageCount topicCount(const ClusterSession& session) {
     if (!session.topics())
         return {};
     const auto count = std::ranges::count(session.topics()->topics, false, &models::session::Topic::internal);
     const auto& brokers = session.brokers();
     const bool partial =
         (brokers && !brokers->visibility.hiddenTopics.isEmpty()) || (count == 0 && session.hasLimitedAccess());
-    return sidebarCount(count, partial ? Certainty::atLeast({}) : Certainty(), session);
+    return sidebarCount(count, partial ? hiddenFromLogin() : Certainty(), session);
 }
 
-QString groupCount(const ClusterSession& session) {
+PageCount groupCount(const ClusterSession& session) {
     if (!session.groups())
         return {};
     const auto& brokers = session.brokers();
     const bool partial = brokers && !brokers->visibility.hiddenGroups.isEmpty();
-    return sidebarCount(session.groups()->groups.size(),
-                        partial ? Certainty::atLeast({}) : session.groups()->completeness, session);
+    return sidebarCount(session.groups()->groups.size(), partial ? hiddenFromLogin() : session.groups()->completeness,
+                        session);
 }
 
 } // namespace ui::shell

@@ -9,7 +9,7 @@ namespace ui::shell {
 /// Lowers the row to the session's verdict. A row that is already red or amber does not get better.
 void showHealth(SidebarCluster& row, const models::session::ClusterSession& session);
 /// Without internal topics. Both counts are empty before the first answer.
-QString topicCount(const models::session::ClusterSession& session);
-QString groupCount(const models::session::ClusterSession& session);
+PageCount topicCount(const models::session::ClusterSession& session);
+PageCount groupCount(const models::session::ClusterSession& session);
 
 } // namespace ui::shell

@@ -59,10 +59,11 @@ QList<SidebarRow> sidebarRows(const SidebarCluster& cluster, const PageRegistry&
                      .note = entry.count,
                      .icon = entry.icon,
                      .location = entry.location,
-                     .tip = entry.count,
+                     .tip = entry.countDoubt.isEmpty() ? entry.count : entry.countDoubt,
                      .tone = entry.countWarns ? theme::Tone::Warn : theme::Tone::Neutral,
                      .startsSection = std::exchange(section, entry.section) != entry.section,
-                     .counted = placeOfWarning(entry, pages)});
+                     .counted = placeOfWarning(entry, pages),
+                     .isNoteDoubted = !entry.countDoubt.isEmpty()});
         if (entry.location.kind != kTopicList)
             continue;
         for (const QString& name : listedTopics(cluster.key, topics, shown, troubled)) {
@@ -97,13 +98,15 @@ QList<SidebarRow> sidebarRows(const SidebarCluster& cluster, const PageRegistry&
         const bool countsSeveral = row->note == problem->badge && row->counted != problem->place;
         row->counted = countsSeveral ? rows.first().location : problem->place;
         row->note = problem->badge;
-        row->tip = problem->sentence;
+        row->tip = QString(problem->sentence + u' ' + problem->badgeDoubt).trimmed();
+        row->isNoteDoubted = !problem->badgeDoubt.isEmpty();
         row->tone = problem->tone;
     }
     if (!problems.isEmpty() && !rows.isEmpty()) {
         SidebarRow& overview = rows.first();
         overview.tip = overview.note = Sidebar::tr("%Ln problem(s)", nullptr, countOf(problems));
         overview.counted = {};
+        overview.isNoteDoubted = false;
         overview.tone = problems.first().tone;
     }
     return rows;

@@ -18,6 +18,7 @@ struct SidebarRow {
     Location counted = {};  ///< Where a click on the note leads. It is empty if the row itself shows what is counted.
     bool isCluster = false; ///< It leads to the cluster of `location`, and shows its mark instead of an icon.
     bool isHeading = false;
+    bool isNoteDoubted = false; ///< The tip says why.
     bool operator==(const SidebarRow&) const = default;
 };
 

@@ -38,7 +38,7 @@ QStringList likelyTopics(const PageSpec& spec, const QString& cluster, QStringLi
     usual.removeDuplicates();
     if (spec.subTab.count) {
         const auto withContent = [&](QStringList topics) {
-            topics.removeIf([&](const QString& topic) { return spec.subTab.count(cluster, topic).isEmpty(); });
+            topics.removeIf([&](const QString& topic) { return spec.subTab.count(cluster, topic).text.isEmpty(); });
             return topics;
         };
         QStringList found = withContent(usual);

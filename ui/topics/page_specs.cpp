@@ -45,7 +45,7 @@ shell::PageSpec withTopicCommands(shell::PageSpec spec, models::workbench::Servi
 QList<shell::PageSpec> pageSpecs(models::workbench::Services& services) {
     const auto count = [&services](const QString& cluster) {
         const auto* session = services.session(cluster);
-        return session != nullptr ? shell::topicCount(*session) : QString();
+        return session != nullptr ? shell::topicCount(*session) : shell::PageCount();
     };
     const auto partitions = [&services](const QString& cluster, const QString& name) {
         const auto* session = services.session(cluster);

@@ -255,9 +255,8 @@ private slots:
                                    {u"sent.DLT"_s, u"sent"_s, {0, {}}},
                                    {u"silent.DLT"_s, u"silent"_s}}};
         cluster.run();
-        QCOMPARE(cluster.sentences(),
-                 QStringList({u"12 messages of orders failed in billing and are still to be sent again."_s,
-                              u"big-dlq holds at most 480 dead letters that are still to be sent again."_s}));
+        QCOMPARE(cluster.sentences(), QStringList({u"12 messages of orders failed in billing."_s,
+                                                   u"big-dlq has at most 480 open dead letters."_s}));
         QCOMPARE(cluster.attention().problems[0].button.place.name, u"orders"_s);
         QCOMPARE(cluster.attention().problems[0].badge, u"12 failed"_s);
         QCOMPARE(cluster.attention().unchecked, {u"dead letters"_s});

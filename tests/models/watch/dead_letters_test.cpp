@@ -46,11 +46,12 @@ private slots:
             QStringList all;
             for (const auto& problem : watch.attention().problems)
                 if (!problem.badge.isEmpty()) // A topic without letters keeps its row while its problem ends.
-                    all.append(problem.button.place.name + u": "_s + problem.badge);
+                    all.append(problem.button.place.name + u": "_s + problem.badge +
+                               (problem.badgeDoubt.isEmpty() ? QString() : u"?"_s));
             all.sort();
             return all.join(u'|').remove(u',');
         };
-        QTRY_COMPARE_WITH_TIMEOUT(badges(), u"big-dlq: \u2264 1001 failed|orders: 3 failed"_s, kWaitMs);
+        QTRY_COMPARE_WITH_TIMEOUT(badges(), u"big-dlq: 1001 failed?|orders: 3 failed"_s, kWaitMs);
         QCOMPARE(watch.attention().problems[0].names, QStringList({u"orders.DLT"_s, u"orders"_s, u"billing"_s}));
         QCOMPARE(watch.attention().problems[1].names, {u"big-dlq"_s});
         QTRY_VERIFY_WITH_TIMEOUT(watch.fullestDisk().percent.value >= 0, kWaitMs);
@@ -70,17 +71,17 @@ private slots:
         for (const qint64 offset : {0, 1, 1})
             for (const auto& topic : {u"orders.DLT"_s, u"big-dlq"_s})
                 QVERIFY(noteSent(topic, offset));
-        QTRY_COMPARE_WITH_TIMEOUT(badges(), u"big-dlq: \u2264 999 failed|orders: 1 failed"_s, kWaitMs);
+        QTRY_COMPARE_WITH_TIMEOUT(badges(), u"big-dlq: 999 failed?|orders: 1 failed"_s, kWaitMs);
         QCOMPARE(models::deadletters::WaitingCounts::of(&session).value(u"orders.DLT"_s).value, 1);
         constexpr auto kLetters = models::problems::Problem::Kind::DeadLetters;
         QVERIFY(session.problems()->find(kLetters, u"orders.DLT"_s) != nullptr);
         QVERIFY(noteSent(u"orders.DLT"_s, 2));
-        QTRY_COMPARE_WITH_TIMEOUT(badges(), u"big-dlq: \u2264 999 failed"_s, kWaitMs);
+        QTRY_COMPARE_WITH_TIMEOUT(badges(), u"big-dlq: 999 failed?"_s, kWaitMs);
         QTRY_VERIFY_WITH_TIMEOUT(session.problems()->findEnded(kLetters, u"orders.DLT"_s) != nullptr, kWaitMs);
         QCOMPARE(session.problems()->findEnded(kLetters, u"orders.DLT"_s)->amount, 3.0);
 
         QVERIFY(failed.send("empty.DLT", "without failure headers", "{}", {}));
-        QTRY_COMPARE_WITH_TIMEOUT(badges(), u"big-dlq: \u2264 999 failed|empty.DLT: \u2264 1 failed"_s, kWaitMs);
+        QTRY_COMPARE_WITH_TIMEOUT(badges(), u"big-dlq: 999 failed?|empty.DLT: 1 failed?"_s, kWaitMs);
 
         // A large topic is read once somebody has sent from it, which shows that its letters are all of one message.
         QVERIFY(failed.send("repeated-dlq", "r", "{}", Failed::spring("repeated", 0, 1, "java.lang.Error"), 1001));

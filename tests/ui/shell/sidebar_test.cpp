@@ -73,7 +73,7 @@ private slots:
                  .make = {},
                  .section = static_cast<Section>(number++ / 4),
                  .subTab = {title == u"Groups" ? u"groups"_s : QString(), u"All"_s},
-                 .topicLink = {u"Give access…"_s, title == u"Access", u"grant"_s}});
+                 .topicLink = {u"Give access…"_s, title == u"Access", u"grant"_s, true}});
         add({.kind = u"transactions"_s, .title = {}, .make = {}, .subTab = {u"groups"_s, u"Transactions"_s, 1}});
         for (const QString& title : {u"Messages"_s, u"Settings"_s})
             add({.kind = title.toLower(),
@@ -157,6 +157,16 @@ private slots:
         QCOMPARE(spoken(u"Groups"_s), u"Groups, 1 stalled"_s);
         QCOMPARE(spoken(u"e"_s), u"e, 12 failed"_s);
         QCOMPARE(spoken(u"Topics"_s), u"Topics"_s);
+    }
+
+    void aBadgeGivesItsDoubtOnDemand() {
+        ui::shell::Problem letters{Tone::Warn, {}, u"Some failed."_s, {}, 0, {}, Rig::at("dev", "settings", "e")};
+        letters.badge = u"12 failed"_s;
+        letters.badgeDoubt = u"There may be fewer."_s;
+        m_problems = {letters};
+        showClusters();
+        QCOMPARE(spoken(u"e"_s), u"e, 12 failed"_s);
+        QCOMPARE(row(u"e"_s).data(Qt::AccessibleDescriptionRole).toString(), u"Some failed. There may be fewer."_s);
     }
 
     void aBadgeOpensWhatItCounts() {
@@ -249,8 +259,10 @@ private slots:
         QCOMPARE(m_rig->window->place(), Rig::at("dev", "import", "b"));
         m_rig->button(u"b"_s)->click();
         QCOMPARE(m_rig->window->place(), Rig::at("dev", "messages", "b", "needle"));
-        QTRY_VERIFY(m_rig->button(u"Give access…"_s) != nullptr);
-        m_rig->button(u"Give access…"_s)->click();
+        auto* grant = m_rig->actions->find(u"topic.access"_s);
+        QTRY_VERIFY(m_rig->window->findChild<ui::shell::HeaderBar*>()->moreCommands().contains(grant));
+        QVERIFY(m_rig->button(u"Give access…"_s) == nullptr);
+        grant->trigger();
         QCOMPARE(m_rig->window->place().toText(), u"samsa:dev/access?grant=b"_s);
         QVERIFY(!m_rig->actions->find(u"topic.send"_s)->isEnabled());
     }
