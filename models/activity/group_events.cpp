@@ -128,7 +128,7 @@ GroupEvent eventOfProblem(const Problem& problem) {
         event.title = (isCut ? Text::tr("%1 for at least %2") : Text::tr("%1 for %2")).arg(event.label, lasted);
     }
     if (problem.hasChangedKind()) {
-        const QString before = Text::tr("Before that, the group had another problem from %1 on.")
+        const QString before = Text::tr("It followed another problem, which began at %1.")
                                    .arg(diagnosis::momentText(problem.startMs, problem.seenMs));
         event.detail = (event.detail + u' ' + before).trimmed();
     }

@@ -82,12 +82,14 @@ PlainTable figuresOfIncident(const diagnosis::Diagnosis& found) {
 void addDiagnosisTo(report::Report& report, const Incident& incident) {
     const diagnosis::Diagnosis& found = incident.diagnosis;
     report.addHeading(Text::tr("Diagnosis"));
+    QStringList steps;
     for (const diagnosis::Finding& finding : QList{found.first()} + found.otherCauses()) {
         if (finding.sentence != incident.headline)
             report.addParagraph(finding.sentence);
         report.addParagraph(finding.evidence);
-        if (!finding.next.text.isEmpty())
+        if (!finding.next.text.isEmpty() && !steps.contains(finding.next.text))
             report.addParagraph(Text::tr("Next step: %1").arg(finding.next.text));
+        steps.append(finding.next.text);
     }
     report.addTable(figuresOfIncident(found));
     report.addNote(explanation(found.lag.certainty));

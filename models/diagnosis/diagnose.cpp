@@ -84,7 +84,7 @@ QString verdictText(Remainder remainder) {
     case Remainder::OneLeft:
         return Text::tr("one message left");
     case Remainder::Reset:
-        return Text::tr("reading again");
+        return Text::tr("offset reset");
     case Remainder::CatchingUp:
         return Text::tr("catching up");
     case Remainder::Rising:
@@ -200,7 +200,9 @@ Finding remainderFinding(const Examination& examination, Remainder remainder, co
         break;
     case Remainder::Reset:
         return {Cause::Harmless,
-                Text::tr("The group's offsets were reset, so it is reading messages again."),
+                history.members.isEmpty()
+                    ? Text::tr("The group's offsets were reset.")
+                    : Text::tr("The group's offsets were reset, so it is reading messages again."),
                 Text::tr("At %1, the offset of %2 went back by %3.")
                     .arg(momentText(first.resetMs, history.nowMs), client::partitionName(first.partition),
                          format::count(first.resetBy)),

@@ -182,9 +182,10 @@ void addRecordedLoss(Diagnosis& diagnosis, const problems::Problem& loss) {
              .partitions = loss.partitions});
     Finding& found = diagnosis.findings.first();
     const auto lost = static_cast<qint64>(loss.amount);
-    const bool mayBeMore = loss.beganEarlier || loss.details.contains(u"spansBreak"_s) ||
-                           found.figures.value(u"isLowerBound").toBool() ||
-                           found.figures.value(u"lost").toInteger() > lost;
+    const qint64 counted = found.figures.value(u"lost").toInteger();
+    // A record that has counted more reaches back further than the history, whose doubt then does not apply to it.
+    const bool mayBeMore = loss.beganEarlier || loss.details.contains(u"spansBreak"_s) || counted > lost ||
+                           (counted == lost && found.figures.value(u"isLowerBound").toBool());
     countLoss(found, diagnosis.progress(), lost, certaintyOfLoss(diagnosis.lag, mayBeMore));
 }
 

@@ -13,9 +13,7 @@ namespace ui::alerts {
 MuteDialog::MuteDialog(const models::alerts::Monitor& monitor, changes::ChangeFlow& flow,
                        const QStringList& selectedIds, QWidget* near)
     : Dialog(tr("Mute alerts"),
-             tr("Their problems are muted, also those that have yet to begin. You are notified of each one that is "
-                "still there afterwards."),
-             near) {
+             tr("This also mutes problems that begin later. You are notified of any that remain afterwards."), near) {
     auto* scope = new QComboBox(this);
     scope->setAccessibleName(tr("Rules"));
     if (!selectedIds.isEmpty())

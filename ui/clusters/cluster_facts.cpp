@@ -59,7 +59,7 @@ State stateWithoutAnswer(const ClusterSession& session, const WatchedCluster& cl
     case ErrorCode::TlsFailed:
         return failed(FactsText::tr("Samsa cannot make a secure connection to it."), edit);
     case ErrorCode::Invalid:
-        return failed(FactsText::tr("Its connection's settings are not valid."), edit);
+        return failed(FactsText::tr("Its connection settings are invalid."), edit);
     default:
         break;
     }
@@ -303,7 +303,7 @@ QString headlineOf(const QList<ClusterFacts>& clusters) {
     if (count(Standing::NotConnected) + count(Standing::Stopped) == clusters.size())
         return FactsText::tr("No cluster is connected.");
     if (count(Standing::Checking) > 0)
-        return FactsText::tr("Samsa is still checking, and has found no problem so far.");
+        return FactsText::tr("Still checking for problems…");
     if (const int unknown = count(Standing::Unchecked) + count(Standing::NotConnected); unknown > 0)
         return FactsText::tr("No problem is known, but Samsa could not check %n cluster(s).", nullptr, unknown);
     if (std::ranges::any_of(clusters, [](const ClusterFacts& facts) { return facts.attention.muted.has_value(); }))

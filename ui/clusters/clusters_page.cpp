@@ -64,8 +64,7 @@ void ClustersPage::makeCards() {
     column->addLayout(last);
     m_stack = new widgets::StateStack(whole, this);
     m_stack->state()->asCard();
-    m_stack->state()->showEmpty(tr("There are no clusters yet"),
-                                tr("Add a connection or start a local cluster, and this page shows how each one is."),
+    m_stack->state()->showEmpty(tr("There are no clusters yet"), tr("Add a connection, or start a local cluster."),
                                 context().actions().find(u"file.addConnection"_s), u"cluster"_s);
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins({});

@@ -95,13 +95,16 @@ void CauseCard::showFindings(const QList<Finding>& findings, const QString& head
         label->setVisible(!text.isEmpty());
         saysSomething = saysSomething || !text.isEmpty();
     };
+    QStringList steps;
     for (qsizetype i = 0; i < m_rows.size(); ++i) {
         const Finding finding = m_findings.value(i);
         const Row& row = m_rows[i];
         say(row.sentence, finding.sentence == headline ? QString() : finding.sentence);
         say(row.evidence, finding.evidence);
-        say(row.step, finding.next.text);
-        const QString button = stepButtonText(finding);
+        const bool isRepeated = !finding.next.text.isEmpty() && steps.contains(finding.next.text);
+        steps.append(finding.next.text);
+        say(row.step, isRepeated ? QString() : finding.next.text);
+        const QString button = isRepeated ? QString() : stepButtonText(finding);
         row.button->setVisible(!button.isEmpty());
         if (!button.isEmpty())
             row.button->action()->setText(button);

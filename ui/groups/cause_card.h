@@ -15,7 +15,7 @@ class CauseCard : public widgets::Card {
     Q_OBJECT
 public:
     explicit CauseCard(QWidget* parent = nullptr);
-    /// It does not repeat `headline`, and hides itself if nothing else is left to say.
+    /// It repeats neither `headline` nor a next step, and hides itself if nothing else is left to say.
     void showFindings(const QList<models::diagnosis::Finding>& findings, const QString& headline);
 
 signals:

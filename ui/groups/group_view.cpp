@@ -39,6 +39,8 @@ namespace {
 constexpr int kMemberRowsShownMax = 5;
 constexpr int kPartitionRowsShownMax = 6;
 constexpr int kSideColumnViewWidthMin = 1000;
+/// Until a group has been watched for this long, it is no news that its diagnosis is open.
+constexpr qint64 kYoungGroupMs = 60'000;
 constexpr int kEvidenceWidthMin = 280, kEvidenceWidthMax = 420;
 
 widgets::CellStyle memberCellStyle(const QModelIndex& index) {
@@ -351,7 +353,10 @@ void GroupView::showDiagnosis() {
             findings.removeOne(progress); // The message is the evidence.
     } else if (hasNoOffsets(*shown) && !isAlarming(m_diagnosis.cause())) {
         text = tr("This group has never committed.");
-        doubt = tr("Its offsets may also have expired, or been deleted.");
+        doubt = tr("Its offsets may have expired or been deleted, or its consumers may store them elsewhere.");
+        findings.removeIf([](const auto& finding) { return finding.cause == Cause::Unknown; });
+    } else if (m_diagnosis.cause() == Cause::Unknown && m_diagnosis.watchedMs < kYoungGroupMs) {
+        doubt = findings.takeFirst().evidence;
     }
     m_headlineCard->showHeadline(text, doubt);
     m_headlineCard->showFigures(m_diagnosis, shown->timeLagFigure(QDateTime::currentMSecsSinceEpoch()));
@@ -370,9 +375,9 @@ void GroupView::showMembers(const models::session::Group& group) {
     if (group.error && group.members.isEmpty())
         note = tr("The members could not be read: %1").arg(shell::whatFailed(*group.error));
     else if (group.commitsWithoutMembers)
-        note = tr("The group is in use but has no members. Its consumers commit without joining, as Flink does.");
+        note = tr("Its consumers commit without joining the group, as Flink does.");
     else if (group.members.isEmpty())
-        note = tr("No active members. The group's offsets are kept until they expire.");
+        note = tr("No active members");
     else if (group.lagCertainty.kind == models::Certainty::Kind::Stale)
         note = models::qualified(note, group.lagCertainty);
     else if (isShare)
@@ -420,8 +425,7 @@ void GroupView::showPartitions() {
     else if (shown->isReplay || !shown->lagCertainty.isExact())
         state->showEmpty(tr("No partitions to show"), models::explanation(shown->lagCertainty), nullptr, u"group"_s);
     else
-        state->showEmpty(tr("No offsets committed yet"), tr("They appear with the group's first commit."), nullptr,
-                         u"group"_s);
+        state->showEmpty(tr("No offsets committed yet"), {}, nullptr, u"group"_s);
     m_partitionStack->showState();
 }
 

@@ -82,7 +82,7 @@ void GroupView::makeActions() {
                           .text = tr("Skip the message"),
                           .context = u"groups"_s,
                           .safety = shell::Safety::Changes,
-                          .explanation = tr("Move the stopped group past this message. You see the plan first."),
+                          .explanation = tr("Move the stopped group past this message"),
                           .run = skip},
                          this);
     m_reproduce = new changes::ReproduceCommand(m_context, u"groups"_s,

@@ -46,18 +46,17 @@ void GroupsPage::makeActions() {
                            .key = QKeySequence(tr("Ctrl+Shift+R")),
                            .context = here,
                            .safety = shell::Safety::Changes,
-                           .explanation = tr("Change where this group continues reading. You see the plan first."),
+                           .explanation = tr("Change where this group continues reading"),
                            .run = [this] { resetOffsets(); }},
                           this);
-    m_undo = actions.add(
-        {.id = QStringLiteral("groups.undo"),
-         .text = tr("Undo the last change"),
-         .key = QKeySequence(tr("Ctrl+Z")),
-         .context = here,
-         .safety = shell::Safety::Changes,
-         .explanation = tr("Restore the offsets from before the last change made here. You see the plan first."),
-         .run = [this] { m_flow->undoLast(); }},
-        this);
+    m_undo = actions.add({.id = QStringLiteral("groups.undo"),
+                          .text = tr("Undo the last change"),
+                          .key = QKeySequence(tr("Ctrl+Z")),
+                          .context = here,
+                          .safety = shell::Safety::Changes,
+                          .explanation = tr("Restore the offsets from before the last change made here"),
+                          .run = [this] { m_flow->undoLast(); }},
+                         this);
     connect(m_flow, &changes::ChangeFlow::undoChanged, this, [this] { refresh(); });
     m_access = actions.add({.id = QStringLiteral("groups.access"),
                             .text = tr("Show ACLs"),

@@ -214,7 +214,7 @@ void GroupsPage::refresh() {
             m_list->state()->showEmpty(complete ? tr("No consumer groups yet") : tr("No consumer groups found"),
                                        complete
                                            ? tr("A group appears when its first consumer joins or commits an offset.")
-                                           : tr("There may be some, because %1.").arg(groups->completeness.reason),
+                                           : tr("Groups may be missing, because %1.").arg(groups->completeness.reason),
                                        nullptr, QStringLiteral("group"));
         m_list->showState();
     } else if (groups) {
@@ -278,12 +278,7 @@ shell::PageHeader GroupsPage::header() const {
     header.title = tr("Consumers");
     header.tools = m_search;
     header.actions = header.quiet = {m_reset, m_alert, m_access, m_again, m_delete};
-    if (const auto groups = m_session->groups()) {
-        // The sub-tab has the exact count, and "at least 0 groups" says nothing.
-        if (!groups->groups.isEmpty() && !groups->completeness.isExact())
-            header.pills.append({models::qualified(tr("%Ln group(s)", nullptr, static_cast<int>(groups->groups.size())),
-                                                   groups->completeness),
-                                 theme::Tone::Neutral, models::explanation(groups->completeness)});
+    if (m_session->groups()) {
         if (const auto pill = troublePill(m_model->rows(), m_place.cluster); !pill.text.isEmpty())
             header.pills.append(pill);
         if (onlyBehind())

@@ -68,7 +68,6 @@ ResetDialog::ResetDialog(models::session::ClusterSession* session, const QString
     m_members->setWordWrap(true);
     body()->addWidget(m_validationLabel);
     body()->addWidget(m_members);
-    setFooterText(tr("You see the plan before anything is changed."));
     addChoice(tr("Cancel"), theme::ButtonKind::Quiet, [this] { dismiss(); });
     m_plan = addChoice(tr("Show the plan"), theme::ButtonKind::Primary, [this, flow] {
         if (const auto change = wanted())

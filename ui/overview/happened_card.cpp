@@ -193,7 +193,7 @@ void HappenedCard::fill(const Row& row, const models::problems::Problem& problem
     row.times->set(timesText(problem, m_todayMs), doubtAboutTimes(problem));
     row.times->setToolTip(
         problem.hasChangedKind()
-            ? tr("Before that, the group had another problem from %1 on.").arg(timeText(problem.startMs, m_todayMs))
+            ? tr("It followed another problem, which began at %1.").arg(timeText(problem.startMs, m_todayMs))
             : QString());
 }
 

@@ -112,6 +112,13 @@ private slots:
             QVERIFY2(sentenceBeside(counted).startsWith(u"About 500 "), qPrintable(sentenceBeside(counted)));
             QCOMPARE(sentenceBeside(counted).contains(u"perhaps more"), counted > 500);
         }
+        for (const qint64 counted : {300, 500}) {
+            models::diagnosis::Diagnosis recent;
+            recent.findings.prepend(
+                {.cause = Cause::Expired, .figures = {{u"lost"_s, counted}, {u"isLowerBound"_s, true}}});
+            addRecordedLoss(recent, loss);
+            QCOMPARE(recent.first().sentence.contains(u"perhaps more"), counted == 500);
+        }
         loss.beganEarlier = true;
         QVERIFY(sentenceBeside(0).contains(u"perhaps more"));
     }

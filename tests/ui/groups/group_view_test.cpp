@@ -196,10 +196,22 @@ private slots:
         card.showFigures(seen, {90'000, {}});
         QCOMPARE(textOf(card), u"|Lag|1,109|Behind|1 min 30 s");
         QTRY_COMPARE(doubtsOf(card), u"The true figure may be lower because the topic has gaps.");
+        seen.expiry = {Estimate::Kind::Within, 0, 36'500 * series::kDayMs, u"within 36,500 days"_s};
+        card.showFigures(seen, {90'000, {}});
+        QVERIFY(!textOf(card).contains(u"expire"));
         seen.expiry = {Estimate::Kind::Within, 25 * series::kMinuteMs, -1, u"in about 25 min"_s};
         seen.lag = {0, Certainty::atLeast(u"a topic is hidden"_s)};
         card.showFigures(seen, {});
         QCOMPARE(textOf(card), u"|Lag|\u2013|Unread messages expire|in about 25 min");
+    }
+
+    void twoCausesGiveTheirCommonAdviceOnce() {
+        const diagnosis::NextStep step{.text = u"Run more consumers."_s};
+        const diagnosis::Finding loss{.cause = diagnosis::Cause::Expired, .sentence = u"Lost."_s, .next = step};
+        const diagnosis::Finding slow{.cause = diagnosis::Cause::TooSlow, .sentence = u"Slow."_s, .next = step};
+        ui::groups::CauseCard card;
+        card.showFindings({loss, slow}, {});
+        QCOMPARE(textOf(card), u"Why|Lost.|Run more consumers.|Slow.");
     }
 
     void aCellMarksItsDoubtWithoutASign() {
