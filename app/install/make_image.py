@@ -129,8 +129,9 @@ def collect(build: Path, root: Path) -> Bundle:
     add_kafka_layout(root)
     for name in ("samsa", "samsa-container"):
         link(root, f"usr/bin/{name}", "../lib/samsa/program")
-    jsoncons = SOURCE / "build/prefix/share/licenses/libjsoncons/copyright"
-    others["libjsoncons"] = jsoncons if jsoncons.exists() else Path("/usr/share/doc/libjsoncons-dev/copyright")
+    for name in ("libjsoncons", "libdtl"):
+        unpacked = SOURCE / f"build/prefix/share/licenses/{name}/copyright"
+        others[name] = unpacked if unpacked.exists() else Path(f"/usr/share/doc/{name}-dev/copyright")
     bundle.add_licenses(root / "usr/share/doc/samsa", ["libcli11-dev", "nlohmann-json3-dev"], others)
     copy(SOURCE / "LICENSE", root / "usr/share/doc/samsa/copyright")
     # The image has no window, and `samsa help` prints no pictures.
