@@ -11,6 +11,7 @@
 #include "app/common/text.h"
 #include "embedded-broker/platform/descriptor.h"
 #include "embedded-broker/platform/terminal.h"
+#include "models/base/file_text.h"
 #include "models/base/file_writer.h"
 #include "models/changes/outcome_text.h"
 #include "models/compose/draft_options.h"
@@ -43,7 +44,7 @@ models::Result<void> readWantedLines(QString list, LineFeed::Options& options) {
         QFile file(list.sliced(1));
         if (!file.open(QIODevice::ReadOnly))
             return models::fail(models::ErrorCode::Invalid, file.fileName(), file.errorString());
-        list = QString::fromUtf8(file.readAll());
+        list = TRY(models::decodeFile(file.readAll(), file.fileName()));
     }
     static const QRegularExpression ending(uR"(@([0-9a-f]{8})\s*$)"_s);
     if (const auto match = ending.match(list); match.hasMatch()) {

@@ -8,6 +8,7 @@
 #include "app/common/terminal.h"
 #include "app/sql/row_printer.h"
 #include "embedded-broker/platform/terminal.h"
+#include "models/base/file_text.h"
 #include "models/search/id_list.h"
 
 #include <cstring>
@@ -26,9 +27,8 @@ Result<QString> queryOf(const Parsed& parsed) {
     const QString path = parsed.text("file");
     if (path.isEmpty() && parsed.text("query") != u"-")
         return parsed.text("query");
-    Arguments file;
-    file.addBytes({}, TRY(common::readInput(u"--file"_s, path.isEmpty() ? u"-"_s : path, kQueryBytesMax)));
-    return file.fileText({});
+    const QByteArray bytes = TRY(common::readInput(u"--file"_s, path.isEmpty() ? u"-"_s : path, kQueryBytesMax));
+    return models::decodeFile(bytes, path == u"-" ? QString() : path);
 }
 
 /// Two more lines for an error: the query around the position, and a caret under it.

@@ -3,11 +3,11 @@
 #include "app/common/interrupts.h"
 #include "app/common/text.h"
 #include "embedded-broker/platform/terminal.h"
+#include "models/base/file_text.h"
 #include "models/base/format.h"
 #include "models/serdes/decode.h"
 
 #include <QFile>
-#include <QStringDecoder>
 #include <cstdio>
 
 namespace app::common {
@@ -93,8 +93,7 @@ models::Result<QByteArray> readSecret(const QString& option, const QString& path
 
 models::Result<QByteArray> readSecretText(const QString& option, const QString& path) {
     const QByteArray bytes = TRY(readInput(option, path, kSecretBytesMax));
-    const auto encoding = QStringConverter::encodingForData(bytes);
-    return secretIn(option, encoding ? QString(QStringDecoder(*encoding)(bytes)).toUtf8() : bytes);
+    return secretIn(option, models::convertedIfMarked(bytes));
 }
 
 } // namespace app::common

@@ -13,7 +13,8 @@ using namespace Qt::StringLiterals;
 using models::operations::Parameter;
 
 bool isOnlyForUsers(const Parameter& parameter) {
-    return parameter.type == Parameter::Type::Secret || parameter.name == models::masking::kShowOriginals;
+    return parameter.type == Parameter::Type::Secret || parameter.name == models::masking::kShowOriginals ||
+           parameter.name == models::operations::kEncodingParameter; // An assistant passes text instead of a file.
 }
 
 QString jsonType(const Parameter& parameter) {

@@ -1,6 +1,7 @@
 #include "app/watch/options.h"
 
 #include "app/watch/exposition.h"
+#include "models/base/file_text.h"
 #include "models/base/moment.h"
 #include "models/connect/connect_settings.h"
 
@@ -30,7 +31,7 @@ Result<QString> takeSecret(const std::string& option, const QString& path, const
     QFile file(path);
     if (!file.open(QIODevice::ReadOnly)) // the name is not repeated: it may be the secret, passed by mistake
         return badOption(option, file.errorString());
-    return QString::fromUtf8(file.read(kSecretFileBytesMax));
+    return QString::fromUtf8(models::convertedIfMarked(file.read(kSecretFileBytesMax)));
 }
 
 Result<std::optional<Webhook>> webhookOf(const Arguments& given) {

@@ -105,7 +105,7 @@ Result<void> readLine(std::string_view line, int number, std::vector<Step>& step
         return {};
     Step step{.line = number, .text = joinWords(words)};
     if (!isUtf8(step.text) || std::ranges::any_of(step.text, isControl))
-        return badStep("this is not text; save the script as UTF-8");
+        return badStep("this is not UTF-8 text; save the script as UTF-8");
     if (steps.size() == kScriptStepsMax)
         return badStep(fmt::format("a script has at most {} steps", kScriptStepsMax));
     const auto taken = TRY(readTiming(words, step));
@@ -146,8 +146,6 @@ std::string decodeScript(std::string_view bytes) {
         return std::string(bytes.substr(3));
     if (bytes.starts_with("\xFF\xFE") || bytes.starts_with("\xFE\xFF"))
         return fromUtf16(bytes.substr(2), bytes.front() == '\xFE');
-    if (bytes.size() >= 2 && (bytes[0] == '\0') != (bytes[1] == '\0')) // A script begins with an ASCII character.
-        return fromUtf16(bytes, bytes[0] == '\0');
     return std::string(bytes);
 }
 

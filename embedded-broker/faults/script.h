@@ -24,7 +24,8 @@ struct Step {
     NodeId node = kNoNode; ///< Of Start and Resume.
 };
 
-/// Turns a file's bytes into UTF-8 without a byte order mark. It recognizes UTF-16 with and without one.
+/// Turns a file's bytes into UTF-8 without a byte order mark. UTF-16 needs such a mark. The engine has no Qt
+/// and no iconv, so it cannot use models/base/file_text.h.
 std::string decodeScript(std::string_view bytes);
 
 /// InvalidArgument begins with the line: "line 3: ...".

@@ -165,7 +165,8 @@ Result<operations::Answer> exportAcls(const operations::Arguments&, operations::
 }
 
 Result<operations::Change> makeImportAcls(const operations::Arguments& arguments, operations::Context& context) {
-    auto rows = TRY(aclsInCsv(arguments.fileText(u"file"_s)));
+    const QString csv = TRY(arguments.fileText(u"file"_s));
+    auto rows = TRY(aclsInCsv(csv));
     if (rows.isEmpty())
         return fail(ErrorCode::Invalid, Text::tr("import ACLs"), Text::tr("the file has no ACLs"));
     QList<AclRule> written;
@@ -235,7 +236,8 @@ void declareAclCsv(operations::Registry& registry) {
                         .help = Text::tr("A table with the columns %1.").arg(aclColumnTitles().join(u", "_s)),
                         .positional = true,
                         .required = true,
-                        .label = Text::tr("File")}},
+                        .label = Text::tr("File")},
+                       operations::encodingParameter()},
         .examples = {{u"acls.csv"_s}},
         .change = makeImportAcls,
     });

@@ -115,9 +115,9 @@ Result<operations::Verified> SetWebhook::verify(const operations::Plan&, operati
 namespace {
 
 Result<operations::Change> webhookToSet(const operations::Arguments& arguments, const operations::Context& context) {
-    Webhook webhook{.url = arguments.fileText(u"url"_s).trimmed()};
+    Webhook webhook{.url = arguments.text(u"url"_s).trimmed()};
     TRY(checkWebhookUrl(webhook.url));
-    webhook.headers = TRY(parseWebhookHeaders(arguments.fileText(u"headers"_s)));
+    webhook.headers = TRY(parseWebhookHeaders(arguments.text(u"headers"_s)));
     webhook.heartbeatMs = TRY(parseHeartbeat(arguments.text(u"heartbeat"_s)));
     webhook.format = arguments.has(u"format"_s)
                          ? static_cast<PayloadFormat>(formatNames().indexOf(arguments.text(u"format"_s)))

@@ -56,25 +56,6 @@ bool isChangedAsNumber(QStringView text) {
            (wholeDigits < kLargeAmountDigits ? kDoubleDigits : kKeptDigits);
 }
 
-/// What Windows' programs write where they do not write UTF-8.
-QString ofWindows(std::string_view bytes) {
-    static constexpr char16_t high[] =
-        u"\u20AC\u0081\u201A\u0192\u201E\u2026\u2020\u2021\u02C6\u2030\u0160\u2039\u0152\u008D\u017D\u008F\u0090\u2018"
-        u"\u2019\u201C\u201D\u2022\u2013\u2014\u02DC\u2122\u0161\u203A\u0153\u009D\u017E\u0178";
-    QString text = QString::fromLatin1(bytes.data(), static_cast<qsizetype>(bytes.size()));
-    for (QChar& c : text)
-        if (c.unicode() >= 0x80 && c.unicode() < 0xA0)
-            c = QChar(high[c.unicode() - 0x80]);
-    return text;
-}
-
-QString cellText(std::string_view bytes) {
-    const QString text = QString::fromUtf8(bytes.data(), static_cast<qsizetype>(bytes.size()));
-    return text.contains(QChar::ReplacementCharacter) && bytes.find("\xEF\xBF\xBD") == std::string_view::npos
-               ? ofWindows(bytes)
-               : text;
-}
-
 bool isBlankCell(QStringView cell) {
     return cell.trimmed().isEmpty();
 }
@@ -118,7 +99,7 @@ TableRow takeRow(std::string_view& text, char separator) {
             else
                 cell += c == '"' ? text[++i] : c;
         } else if (c == separator) {
-            row.cells.append(cellText(cell));
+            row.cells.append(QString::fromStdString(cell));
             cell.clear();
             state = Start;
         } else if (state == Closed) {
@@ -137,7 +118,7 @@ TableRow takeRow(std::string_view& text, char separator) {
             i += run.size();
         }
     }
-    row.cells.append(cellText(cell));
+    row.cells.append(QString::fromStdString(cell));
     row.badQuotes = row.badQuotes || state == Quoted;
     const auto line = text.substr(0, i);
     const bool rule = separator == '|' && line.find("--") != std::string_view::npos &&

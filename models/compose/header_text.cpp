@@ -32,8 +32,8 @@ qsizetype headerSeparatorIn(const QString& text) {
 
 Result<QList<client::Header>> headersOf(const operations::Arguments& arguments, QStringList& warnings) {
     QList<client::Header> headers;
-    for (const auto& text : arguments.texts(u"header"_s) +
-                                arguments.fileText(u"headers-file"_s).remove(u'\r').split(u'\n', Qt::SkipEmptyParts)) {
+    QString file = TRY(arguments.fileText(u"headers-file"_s));
+    for (const auto& text : arguments.texts(u"header"_s) + file.remove(u'\r').split(u'\n', Qt::SkipEmptyParts)) {
         const qsizetype separator = headerSeparatorIn(text);
         if (separator <= 0)
             return fail(ErrorCode::Invalid, {}, Text::tr("write each header as NAME=VALUE"));

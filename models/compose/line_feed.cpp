@@ -2,6 +2,7 @@
 
 #include "embedded-broker/platform/thread.h"
 #include "models/base/format.h"
+#include "models/base/text_conversion.h"
 #include "models/compose/text.h"
 #include "models/formats/import_tools.h"
 #include "models/formats/key_separator.h"
@@ -201,7 +202,7 @@ Result<bool> LineFeed::next(client::Record& record, std::chrono::milliseconds wa
         if (line.ends_with('\r'))
             line.remove_suffix(1);
         if (++m_line == 1) {
-            line.remove_prefix(line.starts_with("\xEF\xBB\xBF") ? 3 : 0);
+            line.remove_prefix(bomLength(line));
             TRY(checkFirstLine(line));
         }
         const bool isMessage = !line.empty() || (m_options.key && m_options.nullMarkers.contains(QByteArray()));

@@ -1,6 +1,7 @@
 // `samsa message send`, whose short name is `samsa send`: from options to a draft, and back.
 #include "models/compose/send_command.h"
 
+#include "models/base/file_text.h"
 #include "models/compose/composer.h"
 #include "models/compose/draft_options.h"
 #include "models/compose/draft_source.h"
@@ -47,14 +48,9 @@ Result<Draft> templateDraft(const QString& name, operations::Context& context) {
 }
 
 Result<QString> textOfFile(const Arguments& arguments, const QString& name) {
-    QString text = arguments.fileText(name);
-    // What is not UTF-8 was read as UTF-16 or Windows-1252, which would change the bytes of binary data.
-    const auto isBinary = [](QChar each) {
-        return each == QChar::ReplacementCharacter || (each < u' ' && !each.isSpace());
-    };
-    if (text.contains(QChar::Null) || (!arguments.bytes(name).isValidUtf8() && std::ranges::any_of(text, isBinary)))
-        return badOptions(
-            Text::tr("--%1 takes text; to send binary data, use samsa topic send --value-file").arg(name));
+    auto text = arguments.fileText(name);
+    if (!text)
+        text.error().why = Text::tr("%1. To send binary data, use samsa topic send --value-file").arg(text.error().why);
     return text;
 }
 
@@ -115,6 +111,7 @@ Result<void> checkSources(const Arguments& arguments) {
 
 Result<operations::Change> makeSendMessages(const Arguments& arguments, operations::Context& context) {
     TRY(checkSources(arguments));
+    TRY(checkEncoding(arguments.text(operations::kEncodingParameter)));
     const bool hasTemplate = arguments.has(u"template"_s);
     DraftMessages messages{hasTemplate ? TRY(templateDraft(arguments.text(u"template"_s), context)) : Draft()};
     Draft& draft = messages.draft;
@@ -302,6 +299,7 @@ void declareSendCommand(operations::Registry& registry) {
         {.name = u"input"_s,
          .type = Type::File,
          .help = Text::tr("A file with one JSON value, or with one value on each line. It has no placeholders.")},
+        operations::encodingParameter(),
         {.name = u"tombstone"_s,
          .type = Type::Flag,
          .help = Text::tr("Send a null value, which deletes the key in a compacted topic.")},

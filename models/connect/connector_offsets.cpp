@@ -91,8 +91,10 @@ Result<Offset> parseOffsetArgument(const QString& text) {
 
 Result<operations::Change> offsetChangeOf(const operations::Arguments& arguments, operations::Context&) {
     AlterOffsets change{arguments.text(u"connect"_s), arguments.text(u"connector"_s)};
-    if (arguments.has(u"file"_s))
-        change.offsets = TRY(parseOffsets(arguments.fileText(u"file"_s)));
+    if (arguments.has(u"file"_s)) {
+        const QString file = TRY(arguments.fileText(u"file"_s));
+        change.offsets = TRY(parseOffsets(file));
+    }
     for (const auto& text : arguments.texts(u"offset"_s))
         change.offsets.append(TRY(parseOffsetArgument(text)));
     return change;

@@ -196,7 +196,7 @@ QList<Parameter> settingParameters() {
 }
 
 Result<Config> settingsOf(const operations::Arguments& arguments) {
-    auto config = parseConfig(arguments.fileText(u"file"_s));
+    auto config = parseConfig(TRY(arguments.fileText(u"file"_s)));
     if (!config)
         return fail(ErrorCode::Invalid, u"--file"_s, config.error().why);
     if (arguments.has(u"file"_s) && config->isEmpty())

@@ -1,5 +1,6 @@
 #include "models/connections/add_connection.h"
 
+#include "models/base/file_text.h"
 #include "models/client/properties_file.h"
 #include "models/client/route_settings.h"
 #include "models/client/server_prefixes.h"
@@ -26,7 +27,7 @@ namespace {
 Result<PastedConnection> readSettings(const operations::Arguments& arguments) {
     PastedConnection pasted;
     if (arguments.has(u"file"_s)) {
-        const QString text = arguments.fileText(u"file"_s);
+        const QString text = decodeSettingsFile(arguments.bytes(u"file"_s));
         const auto environment = QProcessEnvironment::systemEnvironment();
         const QString path = arguments.text(u"@file"_s);
         // The form lets the user repair these afterwards; a command would save a connection that cannot work.

@@ -1,5 +1,6 @@
 #include "models/discovery/sign_in_arguments.h"
 
+#include "models/base/file_text.h"
 #include "models/client/platform_settings.h"
 #include "models/connections/connection_operations.h"
 #include "models/connections/connection_settings.h"
@@ -97,7 +98,7 @@ Values valuesFrom(const QList<Field>& fields, const operations::Arguments& argum
     auto values = valuesFromEnvironment(fields);
     for (const auto& field : fields)
         if (const QString name = parameterOf(field.setting); arguments.has(name))
-            values.insert(field.setting, arguments.fileText(name));
+            values.insert(field.setting, QString::fromUtf8(convertedIfMarked(arguments.bytes(name))));
     return values;
 }
 

@@ -1,11 +1,13 @@
 #include "models/formats/import_format.h"
 
+#include "models/base/file_text.h"
 #include "models/base/format.h"
 #include "models/formats/import_console.h"
 #include "models/formats/import_table.h"
 #include "models/formats/import_tools.h"
 #include "models/formats/mask_mark.h"
 #include "models/formats/text.h"
+#include "models/serdes/json_text.h"
 
 #include <QCoreApplication>
 #include <QFileInfo>
@@ -39,7 +41,9 @@ QString detectForeignFormat(std::string_view begin) {
     for (const auto& [magic, what] : known)
         if (begin.starts_with(magic))
             return QCoreApplication::translate("Replay", what);
-    return begin.substr(0, 4096).find('\0') != std::string_view::npos ? Text::tr("not a text file") : QString();
+    if (begin.substr(0, 4096).contains('\0'))
+        return Text::tr("not UTF-8 text; if it is text in UTF-16, choose that encoding (--encoding UTF-16LE)");
+    return {};
 }
 
 ImportFormat plainLines() {
@@ -104,7 +108,7 @@ Framing framingOf(const JsonLineCount& lines, char first) {
 Detection detectJson(const QString& path, Framing framing, const ImportOptions& options) {
     std::vector<JsonShape> shapes;
     QString refusal;
-    ImportUnits units(path, framing);
+    ImportUnits units(path, options.textEncoding, framing);
     ImportUnit unit;
     const bool readable = !options.valuesOnly && units.open();
     while (readable && shapes.size() < kUnitsSeen && units.text().bytesRead() <= 4 * static_cast<qint64>(kSeenMax) &&
@@ -184,6 +188,9 @@ MessageRead messageAsItIs(const ImportUnit& unit, const ImportFormat& format, QS
     const auto text = withoutBlanks(unit.text);
     if (text.empty() || (format.content != Content::Text && text.starts_with("```"))) // the end of a Markdown block
         return std::nullopt;
+    if (!format.hasRawBytes && !unit.isKnownValid && !serdes::isUtf8(unit.text))
+        return std::unexpected(
+            Text::tr("It is not UTF-8 text. Choose the file's encoding (--encoding), or save the file as UTF-8."));
     if (format.framing == Framing::Rows)
         return messageOfRow(unit, format, caveats, notes);
     client::Record record;
@@ -221,7 +228,7 @@ bool mayBeOrdinaryData(const client::Record& record, const ImportFormat& format)
 bool beginsWithStoredBytes(const QString& path, const ImportFormat& format) {
     if (format.content != Content::Own && format.content != Content::Tool)
         return false;
-    ImportUnits units(path, format.framing, format.separator);
+    ImportUnits units(path, format.textEncoding, format.framing, format.separator);
     if (!units.open())
         return false;
     QStringList caveats;
@@ -239,7 +246,8 @@ Result<ImportFormat> recognise(const QString& path, const ImportOptions& options
     const QString what = Text::tr("read %1").arg(path);
     if (!QFileInfo(path).isFile())
         return fail(ErrorCode::Storage, what, Text::tr("there is no such file"));
-    ImportText file(path);
+    TRY(checkEncoding(options.textEncoding));
+    ImportText file(path, options.textEncoding);
     std::string begin;
     if (file.open())
         while (begin.size() < kSeenMax && file.more(begin)) {
@@ -259,6 +267,9 @@ Result<ImportFormat> recognise(const QString& path, const ImportOptions& options
                     Text::tr("%1. To send each line as it is, read the file as lines (--lines)").arg(format.error()));
     if (!file.form().isEmpty())
         format->name += QStringLiteral(", ") + file.form();
+    format->textEncoding = options.textEncoding;
+    format->hasRawBytes = options.lines || format->content == Content::Console ||
+                          (format->content == Content::Tool && format->shape == JsonShape::Kcat);
     format->hasStoredBytes = beginsWithStoredBytes(path, *format);
     return std::move(*format);
 }

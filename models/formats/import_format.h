@@ -57,6 +57,8 @@ struct ImportFormat {
     int headerRow = 0;           ///< of Rows, from 1 on
     QString name;                ///< translated: "kcat -J", "JSON list", "semicolon-separated values, gzip"
     bool hasStoredBytes = false; ///< It is an export with the exact bytes of its messages, so it is not encoded.
+    QString textEncoding;        ///< The user's choice, as in ImportOptions.
+    bool hasRawBytes = false;    ///< Its lines hold the bytes of messages as they are, so they need not be UTF-8.
     bool operator==(const ImportFormat&) const = default;
 };
 

@@ -27,6 +27,7 @@ struct ImportOptions {
     bool usesDecoded = false;  ///< Where an export's decoded key or value differs from its bytes, it is what gets sent.
     bool valuesAsText = false; ///< Values are not encoded, whatever the topic has.
     bool keysAsText = false;
+    QString textEncoding = {}; ///< The file's encoding if it has no byte order mark. Empty means UTF-8.
 
     [[nodiscard]] bool asksForEncoding() const { return encode || valueSchema || keySchema; }
     bool operator==(const ImportOptions&) const = default;

@@ -2,13 +2,13 @@
 
 #include "embedded-broker/platform/desktop.h"
 #include "embedded-broker/platform/files.h"
+#include "models/base/file_text.h"
 #include "models/formats/text.h"
 
 #include <QFile>
-#include <QStringDecoder>
 #include <QStringList>
 #include <algorithm>
-#include <optional>
+#include <utility>
 #include <zlib.h>
 #include <zstd.h>
 
@@ -81,17 +81,18 @@ private:
 } // namespace
 
 struct ImportText::Private {
-    explicit Private(const QString& path)
-        : file(path) {}
+    Private(const QString& path, const QString& encoding)
+        : file(path)
+        , decoder(encoding) {}
     QFile file;
+    FileDecoder decoder;
     QString error;
     QStringList form;
     qint64 read = 0;
     bool begun = false;
     bool crLineEndings = false; ///< lines end in a carriage return alone
-    bool decoding = false;      ///< it is known whether there is a decoder
+    bool decoding = false;      ///< The decoder has seen the first piece.
     std::unique_ptr<Unpacker> unpacker;
-    std::optional<QStringDecoder> decoder; ///< none: the text is UTF-8 already
     std::string piece;
     std::string_view packed; ///< of the piece: not unpacked yet
     std::string unpacked;
@@ -104,6 +105,8 @@ struct ImportText::Private {
             error = file.errorString();
         else if (got == 0 && unpacker && !unpacker->complete())
             error = Text::tr("it ends in the middle of its %1").arg(form.first());
+        else if (got == 0 && !decoder.isComplete())
+            error = wrongEncoding();
         if (got <= 0)
             return false;
         read += got;
@@ -131,23 +134,14 @@ struct ImportText::Private {
         if (std::string_view(text).substr(from).starts_with("```"))
             text.erase(from, std::min(text.find_first_of("\r\n", from), text.size()) - from);
     }
-    /// By the byte order mark, or by the zero beside the first character.
-    void beginDecoding(std::string_view& text) {
-        decoding = true;
-        using enum QStringConverter::Encoding;
-        if (text.starts_with("\xEF\xBB\xBF"))
-            text.remove_prefix(3);
-        else if (text.starts_with("\xFF\xFE") || (text.size() > 1 && text[0] != 0 && text[1] == 0))
-            decoder.emplace(Utf16LE);
-        else if (text.starts_with("\xFE\xFF") || (text.size() > 1 && text[0] == 0 && text[1] != 0))
-            decoder.emplace(Utf16BE);
-        if (decoder)
-            form.append(QStringLiteral("UTF-16"));
+    [[nodiscard]] QString wrongEncoding() const {
+        return Text::tr("it is not %1 text; choose the file's encoding (--encoding), or save it as UTF-8")
+            .arg(decoder.encoding());
     }
 };
 
-ImportText::ImportText(const QString& path)
-    : m_private(std::make_unique<Private>(path)) {}
+ImportText::ImportText(const QString& path, const QString& encoding)
+    : m_private(std::make_unique<Private>(path, encoding)) {}
 ImportText::~ImportText() = default;
 
 bool ImportText::open() {
@@ -176,15 +170,14 @@ bool ImportText::more(std::string& to) {
         }
         if (text.empty())
             continue;
-        const bool first = !m_private->decoding;
-        if (first)
-            m_private->beginDecoding(text);
         const std::size_t before = to.size();
-        if (m_private->decoder)
-            to += QString((*m_private->decoder)(QByteArrayView(text.data(), static_cast<qsizetype>(text.size()))))
-                      .toStdString();
-        else
-            to += text;
+        if (!m_private->decoder.append(text, to)) {
+            m_private->error = m_private->wrongEncoding();
+            return false;
+        }
+        const bool first = !std::exchange(m_private->decoding, true);
+        if (first && !m_private->decoder.encoding().isEmpty())
+            m_private->form.append(m_private->decoder.encoding());
         if (first)
             m_private->tidy(to, before);
         if (m_private->crLineEndings)

@@ -1,6 +1,6 @@
 #pragma once
-// The text of a file as UTF-8, piece by piece, however it was written: plain, gzip or zstd; UTF-8 or UTF-16 in either
-// order, with or without a byte order mark. Memory is a few megabytes whatever the file holds. One worker.
+// The text of a file as UTF-8, piece by piece, whether it is plain, gzip or zstd. FileDecoder says how its encoding is
+// chosen. Memory is a few megabytes whatever the file holds. One worker.
 
 #include <QString>
 #include <functional>
@@ -11,14 +11,14 @@ namespace models::formats {
 
 class ImportText {
 public:
-    explicit ImportText(const QString& path);
+    ImportText(const QString& path, const QString& encoding);
     ~ImportText();
     bool open();
     /// Appends a piece; false: there is no more, or it failed.
     bool more(std::string& to);
     [[nodiscard]] QString error() const;    ///< translated; empty = none
     [[nodiscard]] qint64 bytesRead() const; ///< of the file itself
-    /// "gzip, UTF-16", known after the first piece; empty = plain UTF-8.
+    /// "gzip, UTF-16LE", known after the first piece; empty = plain UTF-8.
     [[nodiscard]] QString form() const;
     std::function<void(const char*, qsizetype)> onBytes; ///< all that is read of the file itself
 

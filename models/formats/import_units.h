@@ -27,8 +27,8 @@ struct ImportUnit {
 
 class ImportUnits {
 public:
-    ImportUnits(const QString& path, Framing framing, char separator = ',')
-        : m_text(path)
+    ImportUnits(const QString& path, const QString& encoding, Framing framing, char separator = ',')
+        : m_text(path, encoding)
         , m_framing(framing)
         , m_separator(separator) {}
     bool open() { return m_text.open(); }

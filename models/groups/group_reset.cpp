@@ -80,9 +80,9 @@ Result<operations::Change> makeCopy(const operations::Arguments& arguments, oper
                         .share = arguments.flag(u"share"_s),
                         .isCopied = true};
     const QString source = arguments.text(u"from-group"_s);
+    const QString file = TRY(arguments.fileText(u"from-file"_s));
     const auto offsets =
-        TRY(arguments.has(u"from-file"_s) ? parseOffsetsFile(arguments.fileText(u"from-file"_s), change.group)
-                                          : currentOffsets(context, source));
+        TRY(arguments.has(u"from-file"_s) ? parseOffsetsFile(file, change.group) : currentOffsets(context, source));
     change.targets = TRY(selectedOffsets(offsets, arguments.texts(u"topic"_s)));
     if (!arguments.has(u"topic"_s))
         change.sourceGroup = source;

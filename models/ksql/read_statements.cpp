@@ -114,7 +114,9 @@ QList<Parameter> scriptParameters() {
 Result<QString> scriptOf(const operations::Arguments& arguments) {
     if (arguments.has(u"sql"_s) == arguments.has(u"file"_s))
         return fail(ErrorCode::Invalid, u"SQL"_s, Text::tr("give either the statements or --file"));
-    return arguments.has(u"sql"_s) ? arguments.text(u"sql"_s) : arguments.fileText(u"file"_s);
+    if (arguments.has(u"sql"_s))
+        return arguments.text(u"sql"_s);
+    return arguments.fileText(u"file"_s);
 }
 
 void declareReadStatements(operations::Registry& registry) {

@@ -1,5 +1,6 @@
 // `kubernetes connect`: saves a connection to a cluster that was found.
 
+#include "models/base/file_text.h"
 #include "models/client/properties_file.h"
 #include "models/client/route_settings.h"
 #include "models/connections/add_connection.h"
@@ -102,7 +103,7 @@ Result<operations::Change> kubernetesConnectionToAdd(const operations::Arguments
     connections::AddConnection change{.profile = made.profile, .warnings = made.warnings};
     auto& profile = change.profile;
     if (arguments.has(u"file"_s))
-        TRY(addFileSettings(arguments.fileText(u"file"_s), profile.config));
+        TRY(addFileSettings(decodeSettingsFile(arguments.bytes(u"file"_s)), profile.config));
     auto form = connections::formOf(profile.config);
     form.readablePassword = arguments.flag(u"allow-unencrypted-password"_s);
     const auto checked = connections::configOf(form);

@@ -43,7 +43,7 @@ std::span<const EngineTemplate> syntaxTemplates() {
                             "heal ends all of the script's faults and takes no more words; use --for to end one")}},
         {Refusal, {QT_TRANSLATE_NOOP("Engine", "write 'like-kafka', 'like-kafka on' or 'like-kafka off'")}},
         {Refusal, {QT_TRANSLATE_NOOP("Engine", "write 'await-services' alone on its line")}},
-        {Refusal, {QT_TRANSLATE_NOOP("Engine", "this is not text; save the script as UTF-8")}},
+        {Refusal, {QT_TRANSLATE_NOOP("Engine", "this is not UTF-8 text; save the script as UTF-8")}},
         {Refusal, {QT_TRANSLATE_NOOP("Engine", "a script has at most %1 steps")}, {Number}},
         {Refusal, {QT_TRANSLATE_NOOP("Engine", "a script has at most %1 MiB")}, {Number}},
         {Refusal, {QT_TRANSLATE_NOOP("Engine", "the quote %1 is not closed")}, {Word}},

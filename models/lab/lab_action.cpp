@@ -51,8 +51,9 @@ void addLabChange(operations::Registry& registry, LabAction::Kind kind, operatio
                                                   const operations::Context& context) -> Result<operations::Change> {
         LabAction action{kind, TRY(labClusterOf(context))};
         for (const auto& parameter : parameters) {
+            // The line break keeps an empty file from meaning the default chaos.
             if (parameter.type == Type::File && arguments.has(parameter.name))
-                action.script = arguments.fileText(parameter.name) + u'\n'; // An empty file is not the default chaos.
+                action.script = TRY(arguments.fileText(parameter.name)) + u'\n';
             if (parameter.type == Type::File || !arguments.has(parameter.name) || parameter.name == u"action")
                 continue;
             if (kind == LabAction::Kind::Fault && !parameter.positional)

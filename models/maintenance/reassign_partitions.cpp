@@ -250,7 +250,7 @@ QString readReassignmentEntry(const QJsonObject& entry, const client::Assignment
 
 Result<Change> reassignmentFromFile(const Arguments& arguments, Context& context) {
     const QString what = Text::tr("read the reassignment file");
-    const QByteArray text = arguments.fileText(u"file"_s).toUtf8();
+    const QByteArray text = TRY(arguments.fileText(u"file"_s)).toUtf8();
     QJsonParseError problem{};
     const QJsonObject file = QJsonDocument::fromJson(text, &problem).object();
     if (text.contains("Proposed partition reassignment"))

@@ -1,27 +1,15 @@
 #include "models/operations/operation.h"
 
+#include "models/base/file_text.h"
 #include "models/operations/text.h"
 
 #include <QRegularExpression>
-#include <QStringDecoder>
 #include <algorithm>
 
 namespace models::operations {
 namespace {
 
 using namespace Qt::StringLiterals;
-
-/// Windows-1252 differs from Latin-1 only in the bytes 0x80 to 0x9f.
-QString fromWindows1252(const QByteArray& bytes) {
-    constexpr QStringView high = u"\u20ac\x81\u201a\u0192\u201e\u2026\u2020\u2021\u02c6\u2030\u0160\u2039\u0152\x8d"
-                                 u"\u017d\x8f\x90\u2018\u2019\u201c\u201d\u2022\u2013\u2014\u02dc\u2122\u0161\u203a"
-                                 u"\u0153\x9d\u017e\u0178";
-    QString text = QString::fromLatin1(bytes);
-    for (QChar& c : text)
-        if (c.unicode() >= 0x80 && c.unicode() < 0xa0)
-            c = high[c.unicode() - 0x80];
-    return text;
-}
 
 Result<void> checkValue(const Parameter& parameter, const QString& value) {
     const auto wrong = [&parameter](const QString& why) { return fail(ErrorCode::Invalid, parameter.spelling(), why); };
@@ -69,6 +57,13 @@ QString Parameter::spelling() const {
     return positional ? name.toUpper() : u"--"_s + name;
 }
 
+Parameter encodingParameter() {
+    return {.name = kEncodingParameter,
+            .help = Text::tr("The encoding of a file that has no byte order mark, such as Windows-1252."),
+            .defaultValue = u"UTF-8"_s,
+            .label = Text::tr("Encoding")};
+}
+
 QStringList Arguments::texts(const QString& name) const {
     QStringList all;
     for (const auto& value : m_values.value(name))
@@ -76,15 +71,10 @@ QStringList Arguments::texts(const QString& name) const {
     return all;
 }
 
-QString Arguments::fileText(const QString& name) const {
-    const QByteArray content = bytes(name);
-    auto encoding = QStringConverter::encodingForData(content);
-    // Text files start with an ASCII character, which has one zero byte in UTF-16.
-    if (!encoding && content.size() >= 2 && content.size() % 2 == 0 && (content[0] == 0) != (content[1] == 0))
-        encoding = content[0] == 0 ? QStringConverter::Utf16BE : QStringConverter::Utf16LE;
-    QStringDecoder decoder(encoding.value_or(QStringConverter::Utf8), QStringConverter::Flag::Stateless);
-    const QString text = decoder(content);
-    return encoding || !decoder.hasError() ? text : fromWindows1252(content);
+Result<QString> Arguments::fileText(const QString& name) const {
+    const QString path = text(u'@' + name);
+    return decodeFile(bytes(name), path == u"-" ? QString() : path,
+                      has(kEncodingParameter) ? std::optional(text(kEncodingParameter)) : std::nullopt);
 }
 
 int Arguments::integer(const QString& name, int otherwise) const {

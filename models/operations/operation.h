@@ -39,6 +39,10 @@ struct Parameter {
     [[nodiscard]] QString spelling() const;
 };
 
+inline constexpr QLatin1String kEncodingParameter("encoding");
+/// Operations that read people's data declare it, and Arguments::fileText() follows it.
+Parameter encodingParameter();
+
 /// The values given for an operation's parameters. After check(), they have the declared types.
 class Arguments {
 public:
@@ -50,8 +54,8 @@ public:
     [[nodiscard]] QByteArray bytes(const QString& name) const { return m_values.value(name).value(0); }
     [[nodiscard]] QString text(const QString& name) const { return QString::fromUtf8(bytes(name)); }
     [[nodiscard]] QStringList texts(const QString& name) const;
-    /// The content of a File as text. It understands UTF-8, UTF-16 and Windows-1252, with or without a byte order mark.
-    [[nodiscard]] QString fileText(const QString& name) const;
+    /// The content of a File as text. Invalid if it is not text in its encoding; see decodeFile().
+    [[nodiscard]] Result<QString> fileText(const QString& name) const;
     /// check() makes sure that an Integer fits an int. Larger numbers, such as offsets, are Text.
     [[nodiscard]] int integer(const QString& name, int otherwise = -1) const;
     [[nodiscard]] QList<int> integers(const QString& name) const;

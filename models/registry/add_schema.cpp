@@ -98,8 +98,8 @@ Result<operations::Change> makeAddSchema(const operations::Arguments& arguments,
     };
     if (arguments.has(u"file"_s) == arguments.has(u"text"_s))
         return invalid(Text::tr("give the schema either as a file or with --text"));
-    const QString text =
-        (arguments.has(u"file"_s) ? arguments.fileText(u"file"_s) : arguments.text(u"text"_s)).trimmed();
+    const QString file = TRY(arguments.fileText(u"file"_s));
+    const QString text = (arguments.has(u"file"_s) ? file : arguments.text(u"text"_s)).trimmed();
     if (text.isEmpty())
         return invalid(Text::tr("the schema is empty"));
     change.schema.text = text.toUtf8();

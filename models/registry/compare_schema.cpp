@@ -82,7 +82,7 @@ Result<operations::Answer> diffSubject(const operations::Arguments& arguments, o
         const auto all = TRY(versionsOf(*client, subject, true));
         SchemaVersion draft = earlier->version;
         draft.version = all.value(all.size() - 1) + 1;
-        draft.schema.text = arguments.fileText(u"file"_s).toUtf8();
+        draft.schema.text = TRY(arguments.fileText(u"file"_s)).toUtf8();
         if (const QString type = guessSchemaType(draft.schema.text); type != u"AVRO") // Avro is only its fallback.
             draft.schema.type = type;
         later = parseVersion(draft, earlier->references);

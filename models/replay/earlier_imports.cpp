@@ -40,7 +40,7 @@ qint64 countRepeated(const Prepared& prepared, const QList<InputDigests::Digest>
     };
     qint64 repeated = 0;
     formats::ImportUnit unit;
-    formats::ImportUnits now(prepared.order.file, format.framing, format.separator);
+    formats::ImportUnits now(prepared.order.file, format.textEncoding, format.framing, format.separator);
     if (!sortedSent.isEmpty() && now.open())
         while (now.next(unit))
             repeated += isSentMessage(unit) ? 1 : 0;

@@ -86,7 +86,7 @@ Result<FileFacts> inspectFile(const QString& path, ReplayControl& control, const
     auto facts = TRY(firstFacts(path, options, target));
     if (earlier && isReadAlike(facts, *earlier))
         return *earlier;
-    formats::ImportUnits units(path, facts.format.framing, facts.format.separator);
+    formats::ImportUnits units(path, facts.format.textEncoding, facts.format.framing, facts.format.separator);
     if (!units.open())
         return unreadable(path, units.error());
     InputFingerprint fingerprint;
@@ -182,7 +182,8 @@ Result<std::unique_ptr<Source>> FileSource::open(const QString& path, const File
 }
 
 Result<void> FileSource::assign(const QList<Start>& starts) {
-    d->units = std::make_unique<formats::ImportUnits>(d->path, d->format.framing, d->format.separator);
+    d->units = std::make_unique<formats::ImportUnits>(d->path, d->format.textEncoding, d->format.framing,
+                                                      d->format.separator);
     d->places.clear();
     if (!d->units->open())
         return unreadable(d->path, d->units->error());

@@ -1,12 +1,12 @@
 #include "models/replay/option_bindings.h"
 
+#include "models/base/file_text.h"
 #include "models/replay/duplicates.h"
 #include "models/replay/replay_command.h"
 #include "models/replay/text.h"
 #include "models/search/id_list.h"
 
 #include <QFile>
-#include <QStringDecoder>
 
 using namespace Qt::StringLiterals;
 
@@ -177,9 +177,10 @@ Binding offsetsFile() {
                 QFile file(values.first());
                 if (!file.open(QIODevice::ReadOnly))
                     return fail(ErrorCode::Invalid, file.fileName(), file.errorString());
-                const QByteArray bytes = file.readAll();
-                QStringDecoder decoder(QStringConverter::encodingForData(bytes).value_or(QStringConverter::Utf8));
-                return chooseOffsets(decoder.decode(bytes), order);
+                const auto list = decodeFile(file.readAll(), file.fileName());
+                if (!list)
+                    return std::unexpected(list.error());
+                return chooseOffsets(*list, order);
             },
             [](const Order& order) {
                 const bool isLong = namesOffsets(order) && order.ranges.size() > kInlineRangesMax;

@@ -209,6 +209,12 @@ QList<SendOption> fileOptions() {
          .scope = Scope::Positioned,
          .binding = bindings::flag(&ImportOptions::hasHeader, true),
          .excludes = "lines"},
+        {.usage = u"--encoding NAME"_s,
+         .help = Text::tr("The encoding of a file that has no byte order mark, such as Windows-1252. The default is "
+                          "UTF-8."),
+         .commands = Command::Import,
+         .scope = Scope::Positioned,
+         .binding = bindings::text(&ImportOptions::textEncoding)},
         {.usage = u"--use-decoded"_s,
          .help = Text::tr("Send the edits of decodedKey and decodedValue in Samsa's exports, encoded with each "
                           "message's own schema."),

@@ -37,6 +37,8 @@ QString requestOf(const Order& order, const QString& sourceCluster, const QStrin
         parts.append(QStringLiteral("lines"));
     if (order.reading.hasHeader)
         parts.append(QStringLiteral("header"));
+    if (!order.reading.textEncoding.isEmpty())
+        parts.append(QStringLiteral("charset=") + order.reading.textEncoding);
     if (const QString word = formats::encodingWord(order.reading); !word.isEmpty())
         parts.append(word);
     if (const QString options = identityOf(order); !options.isEmpty())

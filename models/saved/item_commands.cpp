@@ -142,7 +142,8 @@ Result<operations::Answer> showSaved(const Arguments& arguments, Context& contex
 }
 
 Result<operations::Change> addSaved(const Arguments& arguments, Context&) {
-    const Item item = TRY(fromYaml(arguments.fileText(u"file"_s)));
+    const QString text = TRY(arguments.fileText(u"file"_s));
+    const Item item = TRY(fromYaml(text));
     return operations::Change(AlterSaved{item.name, {}, item});
 }
 

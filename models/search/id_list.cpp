@@ -1,5 +1,6 @@
 #include "models/search/id_list.h"
 
+#include "models/base/file_text.h"
 #include "models/base/format.h"
 #include "models/search/expression.h"
 
@@ -7,7 +8,6 @@
 #include <QFile>
 #include <QRegularExpression>
 #include <QSet>
-#include <QStringDecoder>
 
 namespace models::search {
 namespace {
@@ -177,11 +177,7 @@ Result<QStringList> idsIn(const QString& text) {
 Result<QStringList> idsInContent(const QByteArray& content, const QString& name) {
     if (content.size() > kListBytesMax)
         return listIsTooLarge(name);
-    QStringDecoder decoder(QStringConverter::encodingForData(content).value_or(QStringConverter::Utf8),
-                           QStringConverter::Flag::Stateless);
-    const QString text = decoder(content);
-    if (decoder.hasError() || text.contains(QChar::Null))
-        return fail(ErrorCode::Invalid, name, IdListText::tr("it is not UTF-8 text; save it as text or CSV in UTF-8"));
+    const QString text = TRY(decodeFile(content, name));
     auto ids = TRY(idsInTable(text, name.endsWith(u".csv", Qt::CaseInsensitive) ? u"\t,;"_s : u"\t"_s, name));
     if (ids.isEmpty())
         return fail(ErrorCode::Invalid, name, IdListText::tr("it has no IDs"));

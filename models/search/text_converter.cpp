@@ -1,5 +1,6 @@
 #include "models/search/text_converter.h"
 
+#include "models/base/text_conversion.h"
 #include "models/search/characters.h"
 #include "models/serdes/text_encoding.h"
 
@@ -13,8 +14,7 @@ constexpr std::array kLegacyEncodings{"Windows-1250", "Windows-1251", "ISO-8859-
                                       "EUC-KR",       "GB18030",      "Big5"};
 
 AnyCaseFinder finderIn(const char* encoding, std::string_view utf8, LetterCase letterCase) {
-    return {utf8, letterCase,
-            [encoding](std::string_view text) { return serdes::convertText(text, "UTF-8", encoding); }};
+    return {utf8, letterCase, [encoding](std::string_view text) { return convertText(text, "UTF-8", encoding); }};
 }
 
 bool mayBeLegacyText(std::string_view bytes) {
@@ -40,13 +40,11 @@ std::optional<std::string> TextConverter::toUtf8(const wire::RawRecord& record, 
     std::string_view encoding = ofKey ? m_keyEncoding : m_valueEncoding;
     if (encoding.empty())
         encoding = serdes::detectUtf16(bytes);
-    // The decoder takes 4 and 8 bytes for a number.
-    if (encoding.empty() && bytes.size() != 4 && bytes.size() != 8 && !simdjson::validate_utf8(bytes) &&
-        serdes::looksLikeLatin(bytes))
-        encoding = "Windows-1252";
-    auto text = encoding.empty() ? std::nullopt : serdes::convertText(bytes, encoding, "UTF-8");
+    if (encoding.empty())
+        encoding = serdes::detectLatin(bytes);
+    auto text = encoding.empty() ? std::nullopt : convertText(bytes, encoding, "UTF-8");
     if (text)
-        text->erase(0, serdes::bomLength(*text));
+        text->erase(0, bomLength(*text));
     return text;
 }
 
@@ -87,7 +85,7 @@ LegacyTextFinder::Finding LegacyTextFinder::lookIn(std::string_view bytes) {
         m_forms = forms();
     for (const auto& [encoding, finder] : *m_forms)
         for (auto at = finder.find(bytes); at != std::string_view::npos; at = finder.find(bytes, at + 1))
-            if (const auto text = serdes::convertText(bytes.substr(at, finder.size()), encoding, "UTF-8");
+            if (const auto text = convertText(bytes.substr(at, finder.size()), encoding, "UTF-8");
                 m_letterCase == LetterCase::Exact ||
                 (text && endAfter(*text, 0, m_text, m_letterCase, Escapes::Literal) == text->size()))
                 return Finding::Present;
@@ -98,15 +96,15 @@ std::vector<std::string> LegacyTextFinder::readingsOf(std::string_view bytes) {
     std::vector<std::string> readings;
     if (mayBeLegacyText(bytes))
         for (const char* encoding : kLegacyEncodings)
-            if (auto text = serdes::convertText(bytes, encoding, "UTF-8"))
+            if (auto text = convertText(bytes, encoding, "UTF-8"))
                 readings.push_back(std::move(*text));
     return readings;
 }
 
 LegacyTextFinder::Finding LegacyTextFinder::findingWithoutHit(std::string_view bytes) {
     const bool mayBeNumberOrUuid = bytes.size() == 4 || bytes.size() == 8 || bytes.size() == 16;
-    return !mayBeLegacyText(bytes) || mayBeNumberOrUuid || serdes::looksLikeLatin(bytes) ? Finding::Absent
-                                                                                         : Finding::Unknown;
+    const bool isUnknown = mayBeLegacyText(bytes) && !mayBeNumberOrUuid && serdes::detectLatin(bytes).empty();
+    return isUnknown ? Finding::Unknown : Finding::Absent;
 }
 
 QString LegacyTextFinder::problem() {

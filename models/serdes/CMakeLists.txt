@@ -1,7 +1,5 @@
 find_package(EXPAT REQUIRED)
-if(NOT WIN32)
-  find_package(Iconv REQUIRED)
-endif()
+find_package(simdjson REQUIRED)
 find_package(ZLIB REQUIRED)
 find_path(JSONCONS_INCLUDE jsoncons_ext/jsonschema/jsonschema.hpp HINTS "${PROJECT_SOURCE_DIR}/build/prefix/include"
   NO_CMAKE_FIND_ROOT_PATH REQUIRED) # Its headers serve a cross build too.
@@ -18,7 +16,7 @@ samsa_qt_library(models_serdes
     decoder_program.cpp decoder_reading.cpp wrapped_fields.cpp field_lookup.cpp field_name.cpp value_order.cpp
     avro_tree.cpp json_tree.cpp protobuf_tree.cpp
   LINKS models_base Qt6::Core
-  PRIVATE_LINKS broker_protocol models_protobuf models_store EXPAT::EXPAT $<TARGET_NAME_IF_EXISTS:Iconv::Iconv> PkgConfig::PROTOBUF PkgConfig::ZSTD ZLIB::ZLIB $<LINK_ONLY:PkgConfig::RE2>) # its -pthread does not fit the precompiled header
+  PRIVATE_LINKS broker_protocol models_protobuf models_store EXPAT::EXPAT simdjson::simdjson PkgConfig::PROTOBUF PkgConfig::ZSTD ZLIB::ZLIB $<LINK_ONLY:PkgConfig::RE2>) # its -pthread does not fit the precompiled header
 # The validator is all templates, and only checks edited messages. The trees only describe schemas.
 set_source_files_properties(json_validator.cpp avro_tree.cpp json_tree.cpp protobuf_tree.cpp
   PROPERTIES COMPILE_OPTIONS "${SAMSA_COLD}" SKIP_UNITY_BUILD_INCLUSION ON)

@@ -1,5 +1,6 @@
 #include "models/serdes/decoder.h"
 
+#include "models/base/text_conversion.h"
 #include "models/serdes/avro_schema.h"
 #include "models/serdes/byte_reader.h"
 #include "models/serdes/connect_json.h"
@@ -388,7 +389,7 @@ void Decoder::bySelf(const Part& part, const Framing& framing, Sink& sink, Outco
         return;
     if (guess.kind != Guess::None && take(guess.kind == Guess::Cbor ? Format::Cbor : Format::MessagePack, 0, true))
         return;
-    if (looksLikeLatin(bytes) && emitEncoded("Windows-1252", bytes, sink, out)) {
+    if (const auto latin = detectLatin(bytes); !latin.empty() && emitEncoded(latin, bytes, sink, out)) {
         out.guessed = true;
         return;
     }

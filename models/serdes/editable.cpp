@@ -1,5 +1,6 @@
 #include "models/serdes/editable.h"
 
+#include "models/base/text_conversion.h"
 #include "models/serdes/avro_schema.h"
 #include "models/serdes/byte_reader.h"
 #include "models/serdes/inflate.h"
@@ -8,7 +9,6 @@
 #include "models/serdes/number_parse.h"
 #include "models/serdes/protobuf_schema.h"
 #include "models/serdes/text.h"
-#include "models/serdes/text_encoding.h"
 #include "models/serdes/value_writer.h"
 
 namespace models::serdes {

@@ -1,3 +1,4 @@
+#include "models/base/file_text.h"
 #include "models/serdes/schema.h"
 
 #include "models/serdes/text.h"
@@ -23,10 +24,10 @@ Result<QByteArray> bytesOf(const QString& path) {
         return fail(ErrorCode::NotFound, path, Text::tr("there is no such file"));
     if (!file.open(QIODevice::ReadOnly))
         return fail(ErrorCode::Storage, path, file.errorString());
-    QByteArray bytes = file.read(kBytesMax + 1);
+    const QByteArray bytes = file.read(kBytesMax + 1);
     if (bytes.size() > kBytesMax)
         return fail(ErrorCode::Invalid, path, Text::tr("the schema is larger than 16 MB"));
-    return bytes;
+    return convertedIfMarked(bytes); // A descriptor set is binary.
 }
 
 /// All that a .proto file imports, as far as it is beside it or in the folders above.

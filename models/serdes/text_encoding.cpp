@@ -1,12 +1,8 @@
 #include "models/serdes/text_encoding.h"
 
+#include "models/serdes/json_text.h"
+
 #include <algorithm>
-#include <cerrno>
-#ifdef _WIN32
-#include "embedded-broker/platform/windows_only.h"
-#else
-#include <iconv.h>
-#endif
 
 namespace models::serdes {
 namespace {
@@ -16,28 +12,6 @@ bool isPrintableByte(char byte) {
 }
 
 } // namespace
-
-std::optional<std::string> convertText(std::string_view bytes, std::string_view from, std::string_view to) {
-#ifdef _WIN32
-    return platform::convertText(bytes, from, to);
-#else
-    iconv_t opened = ::iconv_open(std::string(to).c_str(), std::string(from).c_str());
-    if (reinterpret_cast<std::intptr_t>(opened) == -1)
-        return std::nullopt;
-    const std::unique_ptr<std::remove_pointer_t<iconv_t>, int (*)(iconv_t)> converter(opened, &::iconv_close);
-    std::string text;
-    char* in = const_cast<char*>(bytes.data()); // iconv only reads it
-    std::array<char, 4096> piece{};
-    for (std::size_t left = bytes.size(); left > 0;) {
-        char* out = piece.data();
-        std::size_t room = piece.size();
-        if (::iconv(converter.get(), &in, &left, &out, &room) == SIZE_MAX && errno != E2BIG)
-            return std::nullopt;
-        text.append(piece.data(), out);
-    }
-    return text;
-#endif
-}
 
 std::string_view detectUtf16(std::string_view bytes) {
     constexpr std::size_t kEvidence = 10; // 4 and 8 bytes are more likely numbers
@@ -54,9 +28,12 @@ std::string_view detectUtf16(std::string_view bytes) {
     return bytes.starts_with("\xFE\xFF") || startsLatin(1) ? "UTF-16BE" : "";
 }
 
-bool looksLikeLatin(std::string_view bytes) {
-    return std::ranges::all_of(bytes, isPrintableByte) &&
-           4 * std::ranges::count_if(bytes, [](unsigned char byte) { return byte >= 0x7F; }) <= std::ssize(bytes);
+std::string_view detectLatin(std::string_view bytes) {
+    const bool hasSizeOfNumber = bytes.size() == 4 || bytes.size() == 8;
+    if (hasSizeOfNumber || isUtf8(bytes) || !std::ranges::all_of(bytes, isPrintableByte))
+        return {};
+    const auto others = std::ranges::count_if(bytes, [](unsigned char byte) { return byte >= 0x7F; });
+    return 4 * others <= std::ssize(bytes) ? "Windows-1252" : "";
 }
 
 } // namespace models::serdes

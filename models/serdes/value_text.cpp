@@ -1,7 +1,7 @@
 #include "models/serdes/value_text.h"
 
+#include "models/base/text_conversion.h"
 #include "models/serdes/field_lookup.h"
-#include "models/serdes/text_encoding.h"
 
 #include <algorithm>
 

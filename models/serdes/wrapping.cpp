@@ -1,10 +1,10 @@
 #include "models/serdes/wrapping.h"
 
+#include "models/base/text_conversion.h"
 #include "models/serdes/decoder.h"
 #include "models/serdes/json_reader.h"
 #include "models/serdes/json_value.h"
 #include "models/serdes/text.h"
-#include "models/serdes/text_encoding.h"
 
 #include <QScopeGuard>
 #include <array>

@@ -212,7 +212,8 @@ void declareApplyState(operations::Registry& registry) {
                              Text::tr("a saved plan has its own options"));
              if (!arguments.has(u"saved"_s))
                  return ApplyState{TRY(stateIn(arguments)), options, arguments.text(u"@file"_s)};
-             auto change = TRY(readSavedPlan(arguments.fileText(u"saved"_s)));
+             const QString saved = TRY(arguments.fileText(u"saved"_s));
+             auto change = TRY(readSavedPlan(saved));
              change.fileName = arguments.text(u"@saved"_s);
              return change;
          }});

@@ -1,10 +1,10 @@
 // fromYaml() of state_file.h.
 #include "embedded-broker/settings/setting.h"
 #include "models/access/names.h"
+#include "models/base/file_text.h"
 #include "models/base/language.h"
 #include "models/base/names.h"
 #include "models/maintenance/quotas.h"
-#include "models/operations/operation.h"
 #include "models/registry/add_schema.h"
 #include "models/state/acl_words.h"
 #include "models/state/file_checker.h"
@@ -28,12 +28,6 @@ using namespace Qt::StringLiterals;
 constexpr int kPartitionsInFileMax = 1'000'000;
 constexpr int kReplicasInFileMax = 32'767;
 constexpr qint64 kSchemaFileBytesMax = 16 << 20;
-
-QString textOfFileContent(const QByteArray& bytes) {
-    operations::Arguments arguments;
-    arguments.addBytes(u"file"_s, bytes);
-    return arguments.fileText(u"file"_s);
-}
 
 class StateParser {
 public:
@@ -328,10 +322,15 @@ private:
         QFile file(m_check.file(node, m_state.folder));
         if (file.fileName().isEmpty())
             return {};
-        if (file.size() > 0 && file.size() <= kSchemaFileBytesMax && file.open(QIODevice::ReadOnly))
-            return textOfFileContent(file.readAll()).toUtf8();
-        m_check.report(node.line, Text::tr("%1 is empty, too large for a schema, or cannot be read.").arg(node.scalar));
-        return {};
+        if (file.size() == 0 || file.size() > kSchemaFileBytesMax || !file.open(QIODevice::ReadOnly)) {
+            m_check.report(node.line,
+                           Text::tr("%1 is empty, too large for a schema, or cannot be read.").arg(node.scalar));
+            return {};
+        }
+        const auto text = decodeFile(file.readAll(), node.scalar);
+        if (!text)
+            m_check.report(node.line, text.error().toString() + u'.');
+        return text.value_or(QString()).toUtf8();
     }
 
     /// Checks that the map has `file` or else the key `other`.
@@ -483,7 +482,7 @@ Result<ClusterState> fromYaml(const QString& text, const QString& folder) {
 }
 
 Result<ClusterState> fromFileContent(const QByteArray& bytes, const QString& folder) {
-    return fromYaml(textOfFileContent(bytes), folder);
+    return fromYaml(TRY(decodeFile(bytes, {})), folder);
 }
 
 } // namespace models::state

@@ -44,7 +44,7 @@ QList<operations::Parameter> applyParameters() {
 
 Result<ClusterState> stateIn(const operations::Arguments& arguments) {
     const QString path = arguments.text(u"@file"_s);
-    return fromYaml(arguments.fileText(u"file"_s), path.isEmpty() ? QString() : QFileInfo(path).absolutePath());
+    return fromYaml(TRY(arguments.fileText(u"file"_s)), path.isEmpty() ? QString() : QFileInfo(path).absolutePath());
 }
 
 Result<Scope> scopeIn(const operations::Arguments& arguments) {

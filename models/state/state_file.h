@@ -11,7 +11,7 @@ QString toYaml(const ClusterState& state);
 /// Invalid if the text has mistakes. The error's `why` then has a line of text for each: "line 12: …".
 /// The files of schemas and seeds must be inside `folder`, the state file's. Without it, the text may name none.
 Result<ClusterState> fromYaml(const QString& text, const QString& folder = {});
-/// The same for the bytes of a file in UTF-8 or UTF-16, with or without a byte order mark.
+/// The same for the bytes of a file in UTF-8, or in UTF-16 with a byte order mark.
 Result<ClusterState> fromFileContent(const QByteArray& bytes, const QString& folder = {});
 
 } // namespace models::state

@@ -1,8 +1,8 @@
 #include "models/team/folder.h"
 
+#include "models/base/file_text.h"
 #include "models/base/file_writer.h"
 #include "models/base/format.h"
-#include "models/operations/operation.h"
 #include "models/state/file_checker.h"
 #include "models/team/entry_file.h"
 #include "models/team/text.h"
@@ -87,9 +87,10 @@ private:
             return wrong(path,
                          Text::tr("the folder's files are larger than %1 in all").arg(format::bytes(kFolderBytesMax)));
 
-        operations::Arguments content; // It decodes the file like any other that a command reads.
-        content.addBytes(path, bytes);
-        QString text = content.fileText(path);
+        const auto decoded = decodeFile(bytes, {});
+        if (!decoded)
+            return wrong(path, decoded.error().why);
+        QString text = *decoded;
         static const QRegularExpression conflict(uR"(^(<{7}|={7}|>{7})( |\r?$))"_s,
                                                  QRegularExpression::MultilineOption);
         if (const auto marker = conflict.match(text); marker.hasMatch())

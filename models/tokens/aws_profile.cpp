@@ -1,6 +1,7 @@
 #include "models/tokens/aws_profile.h"
 
 #include "embedded-broker/platform/desktop.h"
+#include "models/base/file_text.h"
 
 #include <QFile>
 #include <QProcess>
@@ -16,7 +17,7 @@ QMap<QString, QString> awsSection(const QString& path, const QStringList& names)
         return found;
     bool mine = false;
     QString parent; // The last setting that was not nested, if it had no value.
-    for (const QString& raw : QString::fromUtf8(file.read(kProfileBytesMax)).split(u'\n')) {
+    for (const QString& raw : QString::fromUtf8(convertedIfMarked(file.read(kProfileBytesMax))).split(u'\n')) {
         const QString line = raw.trimmed();
         if (line.startsWith(u'[')) {
             mine = names.contains(line.mid(1, line.indexOf(u']') - 1).simplified());

@@ -1,6 +1,7 @@
 #include "models/tokens/google_token.h"
 
 #include "embedded-broker/platform/desktop.h"
+#include "models/base/file_text.h"
 #include "models/base/reason.h"
 #include "models/tokens/oidc.h"
 
@@ -9,7 +10,6 @@
 #include <QFileInfo>
 #include <QJsonDocument>
 #include <QJsonObject>
-#include <QStringDecoder>
 #include <QUrl>
 #include <memory>
 #include <openssl/err.h>
@@ -52,9 +52,7 @@ Result<QJsonObject> readGoogleCredentials(const QString& path) {
                 "%1 cannot be read; run `gcloud auth application-default login`, or name a service account's key "
                 "file as google.key.file or GOOGLE_APPLICATION_CREDENTIALS")
                 .arg(path));
-    const QByteArray bytes = file.read(kGoogleFileBytesMax);
-    QStringDecoder decoder(QStringConverter::encodingForData(bytes).value_or(QStringConverter::Utf8));
-    auto credentials = QJsonDocument::fromJson(QString(decoder(bytes)).toUtf8()).object();
+    auto credentials = QJsonDocument::fromJson(convertedIfMarked(file.read(kGoogleFileBytesMax))).object();
     if (credentials[u"type"].toString().isEmpty())
         return fail(ErrorCode::Corrupt, Attempt::tr("Google credentials"),
                     Reason::tr("%1 is not a JSON credentials file").arg(path));

@@ -102,6 +102,16 @@ private slots:
         const auto binary = onDev(u"send -t plain -y"_s, "\x08\x96\x01");
         QVERIFY2(binary.code == 2 && binary.err.contains("binary data"), binary.err);
 
+        // Another encoding has to be named.
+        QCOMPARE(onDev(u"topic create cities --partitions 1 -y"_s).code, 0);
+        for (const auto& verb : {u"send"_s, u"import -"_s}) {
+            const auto unnamed = onDev(verb + u" -t cities -y"_s, "K\xF6ln\n");
+            QVERIFY2(unnamed.code != 0 && (unnamed.out + unnamed.err).contains("--encoding"), unnamed.err);
+            const auto named = onDev(verb + u" -t cities --encoding windows-1252 -y"_s, "K\xF6ln\n");
+            QVERIFY2(named.code == 0, named.err);
+        }
+        QCOMPARE(onDev(u"consume cities"_s).out, QByteArray("Köln\nKöln\n"));
+
         // Plain text has to be asked for.
         const auto text = onDev(u"send -t people hello -y"_s);
         QVERIFY2(text.code == 2 && text.err.contains("--format text"), text.err);

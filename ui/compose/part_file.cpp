@@ -1,11 +1,11 @@
 #include "ui/compose/part_file.h"
 
+#include "models/base/file_text.h"
 #include "models/compose/editing.h"
 
 #include <QCoreApplication>
 #include <QFile>
 #include <QFileInfo>
-#include <QStringDecoder>
 
 namespace ui::compose {
 
@@ -28,12 +28,13 @@ models::Result<DraftPart> partFromFile(const QString& path, DraftPart part) {
     part.field.clear();
 
     if (part.format == PartFormat::Schema || part.format == PartFormat::Edited) {
-        QStringDecoder decode(QStringConverter::encodingForData(bytes, u'{').value_or(QStringConverter::Utf8));
-        part.text = QString(decode(bytes)).replace(QStringLiteral("\r\n"), QStringLiteral("\n"));
-        if (decode.hasError())
+        auto decoded = models::decodeFile(bytes, what);
+        if (!decoded)
             return models::fail(models::ErrorCode::Invalid, what,
-                                QCoreApplication::translate("Compose", "it is not text. To send its bytes as they are, "
-                                                                       "choose the format Base64 first"));
+                                QCoreApplication::translate("Compose", "%1. To send its bytes as they are, choose the "
+                                                                       "format Base64 first")
+                                    .arg(decoded.error().why));
+        part.text = decoded->replace(QStringLiteral("\r\n"), QStringLiteral("\n"));
         return part;
     }
     const QString text = QString::fromUtf8(bytes);

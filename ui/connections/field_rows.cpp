@@ -1,5 +1,6 @@
 #include "ui/connections/field_rows.h"
 
+#include "models/base/file_text.h"
 #include "ui/connections/form_parts.h"
 #include "ui/connections/pem_field.h"
 #include "ui/widgets/button.h"
@@ -128,7 +129,7 @@ models::Result<Values> withPemFiles(const QList<Field>& fields, Values values) {
         if (!QFileInfo(value).isFile() || !file.open(QIODevice::ReadOnly))
             return models::fail(models::ErrorCode::Invalid, field.setting,
                                 FieldRows::tr("Cannot read the file %1.").arg(value));
-        values.insert(field.setting, QString::fromUtf8(file.read(kBytesMax)));
+        values.insert(field.setting, QString::fromUtf8(models::convertedIfMarked(file.read(kBytesMax))));
     }
     return values;
 }

@@ -1,5 +1,6 @@
 #include "ui/connections/paste_box.h"
 
+#include "models/base/file_text.h"
 #include "models/base/task.h"
 
 #include <QFileDialog>
@@ -29,7 +30,7 @@ void PasteBox::readFile(const QString& path) {
         QFile file(path);
         if (!QFileInfo(path).isFile() || file.size() > kSettingsBytesMax || !file.open(QIODevice::ReadOnly))
             return std::nullopt;
-        return QString::fromUtf8(file.read(kSettingsBytesMax));
+        return models::decodeSettingsFile(file.read(kSettingsBytesMax));
     };
     models::task::run(this, read, [this, path](const std::optional<QString>& text) {
         if (!text) {

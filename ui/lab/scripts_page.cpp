@@ -1,5 +1,6 @@
 #include "ui/lab/scripts_page.h"
 
+#include "models/base/file_text.h"
 #include "models/base/task.h"
 #include "models/lab/engine_sentences.h"
 #include "ui/shell/error_text.h"
@@ -13,7 +14,6 @@
 #include <QLineEdit>
 #include <QRegularExpression>
 #include <QScrollArea>
-#include <QStringDecoder>
 #include <QTextBlock>
 
 namespace ui::lab {
@@ -37,10 +37,9 @@ models::Result<QString> readScript(const QString& path) {
     if (!QFileInfo(path).isFile() || !file.open(QIODevice::ReadOnly))
         return models::fail(models::ErrorCode::Storage, {}, ScriptsPage::tr("it is not a file that can be read"));
     const QByteArray bytes = file.read(kScriptBytesMax + 1);
-    QStringDecoder decoder(QStringConverter::encodingForData(bytes, u'#').value_or(QStringConverter::Utf8));
-    QString text = decoder(bytes);
-    if (bytes.size() > kScriptBytesMax || decoder.hasError() || text.contains(QChar::Null))
-        return models::fail(models::ErrorCode::Invalid, {}, ScriptsPage::tr("it is not a text of at most 1 MB"));
+    if (bytes.size() > kScriptBytesMax)
+        return models::fail(models::ErrorCode::Invalid, {}, ScriptsPage::tr("it is larger than 1 MB"));
+    QString text = TRY(models::decodeFile(bytes, {}));
     return text.replace(u"\r\n"_s, u"\n"_s);
 }
 

@@ -1,8 +1,8 @@
 #include "ui/messages/decoder_choice.h"
 
+#include "models/base/text_conversion.h"
 #include "models/registry/registry_config.h"
 #include "models/serdes/decoder_program.h"
-#include "models/serdes/text_encoding.h"
 #include "ui/shell/manual_link.h"
 #include "ui/widgets/button.h"
 #include "ui/widgets/dialog.h"
@@ -89,7 +89,7 @@ void DecoderChoice::fill(QMenu* menu, bool ofKey) {
         formats->addAction(action);
     }
     auto* encodings = menu->addMenu(tr("Text in another encoding"));
-    for (const char* each : serdes::kTextEncodings) {
+    for (const char* each : models::kTextEncodings) {
         const QString encoding = QLatin1String(each);
         auto* action = encodings->addAction(encoding, this, [this, ofKey, encoding] {
             m_decoding->choose(ofKey, {serdes::Format::Encoded, {}, {}, encoding, m_decoding->choice(ofKey).program});

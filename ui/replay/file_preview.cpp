@@ -63,7 +63,8 @@ void FilePreview::tell(const models::Result<FileFacts>& facts) {
         lines.append(models::replay::describe(record));
     if (facts->problemCount > 0)
         lines.append(tr("Line %1: %2")
-                         .arg(models::format::count(facts->problems.first().first), facts->problems.first().second));
+                         .arg(models::format::count(facts->problems.first().first),
+                              models::withoutFlagHints(facts->problems.first().second)));
     setInk(facts->problemCount > 0 ? theme::Ink::Bad : theme::Ink::Secondary);
     setText(lines.join(u'\n'));
 }

@@ -1,6 +1,7 @@
 #include "ui/replay/import_page.h"
 
 #include "models/base/task.h"
+#include "models/base/text_conversion.h"
 #include "models/client/registry_settings.h"
 #include "models/sending/topic_profile.h"
 #include "ui/replay/file_preview.h"
@@ -61,7 +62,7 @@ ImportPage::ImportPage(shell::PageContext& context, const sending::ReplayTools& 
         QVariantMap kept{{u"cluster"_s, this->cluster()},     {u"topic"_s, m_topic->topic()},
                          {u"file"_s, m_file->text()},         {u"readAs"_s, m_readAs->currentIndex()},
                          {u"keyField"_s, m_keyField->text()}, {u"partitioner"_s, m_partitioner->choice()},
-                         {u"rate"_s, m_rate->value()}};
+                         {u"rate"_s, m_rate->value()},        {u"textEncoding"_s, m_textEncoding->currentText()}};
         for (const auto& [name, encoding] : {std::pair(u"value"_s, m_value), std::pair(u"key"_s, m_key)})
             if (m_restored.contains(name))
                 kept.insert(name, m_restored[name]);
@@ -101,16 +102,24 @@ void ImportPage::makeFileSection() {
     m_readAs->addItems({tr("Detect the format"), tr("One value per JSON value or row"), tr("One value per line"),
                         tr("A table with a header row")});
     sending::limitWidth(m_readAs);
+    m_textEncoding = new QComboBox(owner);
+    m_textEncoding->setAccessibleName(tr("Encoding"));
+    m_textEncoding->setToolTip(tr("The encoding of a file that has no byte order mark"));
+    m_textEncoding->addItem(u"UTF-8"_s);
+    for (const char* name : models::kTextEncodings)
+        m_textEncoding->addItem(QString::fromLatin1(name), QString::fromLatin1(name));
+    sending::limitWidth(m_textEncoding);
     m_keyField = new QLineEdit(owner);
     m_keyField->setAccessibleName(tr("Key from"));
     m_keyField->setPlaceholderText(tr("Key field, optional"));
     m_keyField->setToolTip(tr("A message without a key gets one from this field of its value, or from this column"));
     auto* second = sending::controlRow();
-    second->addWidget(m_readAs, 1);
-    second->addWidget(m_keyField, 1);
+    second->addWidget(m_readAs, 2);
+    second->addWidget(m_textEncoding, 1);
     m_preview = new FilePreview(owner);
     section->addLayout(first);
     section->addLayout(second);
+    section->addWidget(m_keyField);
     section->addWidget(m_preview);
 
     const auto look = [this] {
@@ -121,6 +130,7 @@ void ImportPage::makeFileSection() {
     connect(m_file, &QLineEdit::textChanged, this, look);
     connect(m_keyField, &QLineEdit::textChanged, this, look);
     connect(m_readAs, &QComboBox::currentIndexChanged, this, look);
+    connect(m_textEncoding, &QComboBox::currentIndexChanged, this, look);
 }
 
 ImportPage::Encoding ImportPage::addEncoding(QVBoxLayout* section, bool ofKey) {
@@ -172,6 +182,7 @@ void ImportPage::open(const shell::Location& place) {
         m_topic->setTopic(kept[u"topic"_s].toString());
         m_file->setText(kept[u"file"_s].toString());
         m_readAs->setCurrentIndex(std::clamp(kept[u"readAs"_s].toInt(), 0, m_readAs->count() - 1));
+        m_textEncoding->setCurrentIndex(std::max(0, m_textEncoding->findText(kept[u"textEncoding"_s].toString())));
         m_keyField->setText(kept[u"keyField"_s].toString());
         m_partitioner->setChoice(kept[u"partitioner"_s].toString());
         m_rate->setValue(kept[u"rate"_s].toInt());
@@ -192,7 +203,8 @@ models::formats::ImportOptions ImportPage::reading() const {
     return {.keyField = m_keyField->text().trimmed(),
             .valuesOnly = m_readAs->currentIndex() == 1,
             .lines = m_readAs->currentIndex() == 2,
-            .hasHeader = m_readAs->currentIndex() == 3};
+            .hasHeader = m_readAs->currentIndex() == 3,
+            .textEncoding = m_textEncoding->currentData().toString()};
 }
 
 std::optional<models::sending::SchemaChoice> ImportPage::choiceOf(const Encoding& encoding) {

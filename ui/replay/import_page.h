@@ -55,6 +55,7 @@ private:
 
     QLineEdit* m_file = nullptr;
     QComboBox* m_readAs = nullptr;
+    QComboBox* m_textEncoding = nullptr;
     QLineEdit* m_keyField = nullptr;
     FilePreview* m_preview = nullptr;
     sending::TargetTopicField* m_topic;

@@ -1,5 +1,6 @@
 #include "ui/schemas/schema_dialog.h"
 
+#include "models/base/file_text.h"
 #include "models/base/task.h"
 #include "models/registry/schema_diff.h"
 #include "models/registry/schema_edits.h"
@@ -22,7 +23,6 @@
 #include <QPlainTextEdit>
 #include <QRegularExpression>
 #include <QScrollArea>
-#include <QStringDecoder>
 #include <QTimer>
 
 namespace ui::schemas {
@@ -405,10 +405,14 @@ void SchemaDialog::openFile() {
                                          : tr("%1 cannot be read: %2").arg(path, file.errorString()));
         return;
     }
+    const auto text = models::decodeFile(file.readAll(), path);
+    if (!text) {
+        m_verdict->setInk(theme::Ink::Bad);
+        m_verdict->setText(tr("%1 cannot be read: %2").arg(path, text.error().why));
+        return;
+    }
     m_type->setCurrentIndex(path.endsWith(u".proto") ? 1 : path.endsWith(u".avsc") ? 0 : m_type->currentIndex());
-    const QByteArray content = file.readAll();
-    QStringDecoder decode(QStringConverter::encodingForData(content, u'{').value_or(QStringConverter::Utf8));
-    m_text->replaceText(decode(content));
+    m_text->replaceText(*text);
     recognizeType();
 }
 

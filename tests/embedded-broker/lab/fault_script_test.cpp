@@ -100,13 +100,14 @@ private slots:
         const auto expected = stepsInWords(script.toStdString());
         QVERIFY(expected.contains("Rebalance grüße 😀\n4 "));
         for (const auto encoding : {QStringEncoder::Utf8, QStringEncoder::Utf16LE, QStringEncoder::Utf16BE})
-            for (const auto flag : {QStringEncoder::Flag::Default, QStringEncoder::Flag::WriteBom})
-                for (const char* end : {"\n", "\r\n", "\r"}) {
-                    const QString text = QString(script).replace(u'\n', QLatin1String(end));
-                    QStringEncoder encoder(encoding, flag);
-                    const QByteArray bytes = encoder.encode(text);
-                    QCOMPARE(stepsInWords(bytes.toStdString()), expected);
-                }
+            for (const char* end : {"\n", "\r\n", "\r"}) {
+                const QString text = QString(script).replace(u'\n', QLatin1String(end));
+                QStringEncoder encoder(encoding, QStringEncoder::Flag::WriteBom);
+                const QByteArray bytes = encoder.encode(text);
+                QCOMPARE(stepsInWords(bytes.toStdString()), expected);
+            }
+        const QByteArray unmarked = QStringEncoder(QStringEncoder::Utf16LE).encode(QStringView(u"kill 2\n"));
+        QVERIFY(stepsInWords(unmarked.toStdString()).starts_with("line 1: this is not UTF-8 text"));
     }
 
     void damagedScriptsAreRefusedOrReadBackTheSame() {

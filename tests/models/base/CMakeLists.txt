@@ -1,1 +1,1 @@
-samsa_test(models_base_test LABEL unit SOURCES arranged_rows_test.cpp certainty_test.cpp diff_test.cpp file_writer_test.cpp format_test.cpp job_test.cpp key_value_range_test.cpp moment_test.cpp names_test.cpp task_test.cpp time_zone_test.cpp LIBS models_base)
+samsa_test(models_base_test LABEL unit SOURCES arranged_rows_test.cpp certainty_test.cpp diff_test.cpp file_text_test.cpp file_writer_test.cpp format_test.cpp job_test.cpp key_value_range_test.cpp moment_test.cpp names_test.cpp task_test.cpp time_zone_test.cpp LIBS models_base)

@@ -44,20 +44,14 @@ private slots:
             QCOMPARE(checked->integer(u"count"_s), 7);
     }
 
-    void filesAreReadInAnyUsualEncoding_data() {
-        QTest::addColumn<QByteArray>("bytes");
-        QTest::newRow("UTF-8") << QByteArray::fromHex("7be282acc3a9");
-        QTest::newRow("UTF-8 with a mark") << QByteArray::fromHex("efbbbf7be282acc3a9");
-        QTest::newRow("UTF-16LE with a mark") << QByteArray::fromHex("fffe7b00ac20e900");
-        QTest::newRow("UTF-16LE") << QByteArray::fromHex("7b00ac20e900");
-        QTest::newRow("UTF-16BE") << QByteArray::fromHex("007b20ac00e9");
-        QTest::newRow("Windows-1252") << QByteArray::fromHex("7b80e9");
-    }
-    void filesAreReadInAnyUsualEncoding() {
-        QFETCH(QByteArray, bytes);
+    void aFileIsReadInTheEncodingThatIsNamed() {
         Arguments arguments;
-        arguments.addBytes(u"file"_s, bytes);
-        QCOMPARE(arguments.fileText(u"file"_s), u"{\u20ac\u00e9"_s);
+        arguments.addBytes(u"file"_s, QByteArray::fromHex("7b80e9"));
+        arguments.add(u"@file"_s, u"a.json"_s);
+        QCOMPARE(arguments.fileText(u"file"_s).error().toString(),
+                 u"a.json: line 1 is not UTF-8 text; save the file as UTF-8"_s);
+        arguments.add(u"encoding"_s, u"Windows-1252"_s);
+        QCOMPARE(arguments.fileText(u"file"_s).value_or(QString()), u"{\u20ac\u00e9"_s);
     }
 
     void unknownValuesAreNullInJson() {

@@ -130,8 +130,6 @@ private slots:
             {{std::nullopt, "{\"order\":12}"}});
         row("text", "first line\nand, a second one\n", "text, one message per line, 2 messages",
             {{std::nullopt, "first line"}, {std::nullopt, "and, a second one"}});
-        row("Windows' letters", "name;city\nJ\xF6rg;K\xF6ln \x80\n", "semicolon-separated values, 1 message",
-            {{std::nullopt, "{\"name\":\"Jörg\",\"city\":\"Köln €\"}"}});
     }
     void everyFormIsRecognised() {
         QFETCH(QByteArray, bytes);
@@ -167,22 +165,21 @@ private slots:
             text += "{\"key\":\"Z\xC3\xBCrich " + QByteArray::number(i) +
                     "\",\"value\":{\"n\":" + QByteArray::number(i) + "}}\n";
         const QString decoded = QString::fromUtf8(text);
-        const auto encoded = [&](QStringConverter::Encoding encoding, bool mark) {
-            QStringEncoder encoder(encoding, mark ? QStringConverter::Flag::WriteBom : QStringConverter::Flag::Default);
+        const auto encoded = [&](QStringConverter::Encoding encoding) {
+            QStringEncoder encoder(encoding, QStringConverter::Flag::WriteBom);
             return QByteArray(encoder(decoded));
         };
         QTest::newRow("UTF-8") << text;
         QTest::newRow("UTF-8, marked") << "\xEF\xBB\xBF" + text;
         QTest::newRow("no last end") << text.chopped(1);
         QTest::newRow("CRLF") << QByteArray(text).replace('\n', "\r\n");
-        QTest::newRow("UTF-16 LE") << encoded(QStringConverter::Utf16LE, false);
-        QTest::newRow("UTF-16 LE, marked") << encoded(QStringConverter::Utf16LE, true);
-        QTest::newRow("UTF-16 BE, marked") << encoded(QStringConverter::Utf16BE, true);
+        QTest::newRow("UTF-16 LE, marked") << encoded(QStringConverter::Utf16LE);
+        QTest::newRow("UTF-16 BE, marked") << encoded(QStringConverter::Utf16BE);
         QTest::newRow("gzip") << gzipped(text);
         QTest::newRow("gzip of two") << gzipped(text.left(text.indexOf('\n') + 1)) +
                                             gzipped(text.sliced(text.indexOf('\n') + 1));
         QTest::newRow("zstd") << zstandard(text);
-        QTest::newRow("zstd of UTF-16") << zstandard(encoded(QStringConverter::Utf16BE, true));
+        QTest::newRow("zstd of UTF-16") << zstandard(encoded(QStringConverter::Utf16BE));
         QTest::newRow("a list") << '[' + QByteArray(text).replace('\n', ",\n").chopped(2) + ']';
     }
     void everyWritingIsRead() {
@@ -199,6 +196,44 @@ private slots:
         const auto last = (*source)->poll(10, 1 << 20, {});
         QCOMPARE(last->records.size(), 2);
         QCOMPARE(*last->records[1].value, QByteArray("{\"n\":59999}"));
+    }
+
+    void anotherEncodingHasToBeNamed_data() {
+        QTest::addColumn<QByteArray>("bytes");
+        QTest::addColumn<QString>("encoding");
+        QTest::addColumn<QByteArray>("value");
+        const QByteArray table = "name;city\r\nJ\xF6rg;K\xF6ln \x80\r\n";
+        const QByteArray row = R"({"name":"Jörg","city":"Köln €"})";
+        const QString windows = u"Windows-1252"_s;
+        QTest::newRow("a table") << table << windows << row;
+        QTest::newRow("a table in gzip") << gzipped(table) << windows << row;
+        QTest::newRow("JSON") << QByteArray("{\"name\":\"J\xF6rg\",\"city\":\"K\xF6ln \x80\"}\n") << windows << row;
+        QTest::newRow("a message") << QByteArray("{\"key\":\"k\",\"value\":\"K\xF6ln\"}\n") << windows
+                                   << QByteArray("Köln");
+        QTest::newRow("text") << QByteArray("K\xF6ln\n") << windows << QByteArray("Köln");
+        QTest::newRow("UTF-16 without a mark")
+            << QByteArray::fromHex("4b00f6006c006e000a00") << u"UTF-16LE"_s << QByteArray("Köln");
+    }
+    void anotherEncodingHasToBeNamed() {
+        QFETCH(QByteArray, bytes);
+        QFETCH(QString, encoding);
+        QFETCH(QByteArray, value);
+        const QString path = write(bytes);
+        ReplayControl control;
+        const auto unnamed = inspectFile(path, control);
+        const QString why = unnamed ? unnamed->problems.value(0).second : unnamed.error().why;
+        QVERIFY2(why.contains(u"not UTF-8") && why.contains(u"--encoding"), qPrintable(why));
+        const auto named = inspectFile(path, control, {.keyField = {}, .textEncoding = encoding});
+        QVERIFY(named && named->problemCount == 0 && named->messages == 1);
+        QCOMPARE(messagesOf(path, *named).value(0).value, std::optional(value));
+    }
+
+    void linesKeepTheirBytes() {
+        const QString path = write("K\xF6ln\n");
+        ReplayControl control;
+        const auto facts = inspectFile(path, control, {.keyField = {}, .lines = true});
+        QVERIFY(facts && facts->problemCount == 0);
+        QCOMPARE(messagesOf(path, *facts).value(0).value, std::optional(QByteArray("K\xF6ln")));
     }
 
     void aDamagedArchiveIsSaid() {

@@ -1,8 +1,8 @@
 // Lists of IDs and ignored case. Seeded texts hold the fast finders against naive ones.
+#include "models/base/text_conversion.h"
 #include "models/search/escaped_text_finder.h"
 #include "models/search/json_places.h"
 #include "models/search/pattern.h"
-#include "models/serdes/text_encoding.h"
 #include "tests/models/search/message.h"
 #include "tests/models/serdes/corpus.h"
 #include "tests/support/test_registry.h"
@@ -176,7 +176,7 @@ private slots:
 
     void caseIsIgnoredWhereverATextIsFound() {
         const auto encoded = [](const char* text, const char* encoding) {
-            return Message{.value = serdes::convertText(text, "UTF-8", encoding)};
+            return Message{.value = models::convertText(text, "UTF-8", encoding)};
         };
         const std::vector<std::pair<QString, Message>> cases{
             {u"MÜLLER"_s, {.key = "Jo Müller"}},

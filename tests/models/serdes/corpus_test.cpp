@@ -1,7 +1,7 @@
 // Messages that other people's serializers wrote, in every framing, and what went wrong with them elsewhere.
+#include "models/base/text_conversion.h"
 #include "models/serdes/editable.h"
 #include "models/serdes/json_text.h"
-#include "models/serdes/text_encoding.h"
 #include "models/serdes/value_text.h"
 #include "tests/models/serdes/corpus.h"
 #include "tests/support/test_registry.h"
@@ -11,6 +11,8 @@
 
 using namespace models::serdes;
 using namespace tests;
+using models::convertText;
+using models::kTextEncodings;
 using Wait = SchemaSource::Wait;
 
 class CorpusTest : public QObject {

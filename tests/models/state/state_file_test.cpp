@@ -40,9 +40,9 @@ private slots:
     void aFileFromWindowsMeansTheSame() {
         const QString crlf = everything().replace(u'\n', u"\r\n"_s);
         for (const auto encoding : {QStringConverter::Utf8, QStringConverter::Utf16LE, QStringConverter::Utf16BE})
-            for (const auto flag : {QStringConverter::Flag::Default, QStringConverter::Flag::WriteBom})
-                QCOMPARE(rewritten(QStringEncoder(encoding, flag).encode(crlf)), everything());
-        QCOMPARE(rewritten(crlf.toLatin1()), everything());
+            QCOMPARE(rewritten(QStringEncoder(encoding, QStringConverter::Flag::WriteBom).encode(crlf)), everything());
+        QCOMPARE(rewritten(crlf.toUtf8()), everything());
+        QVERIFY(rewritten(crlf.toLatin1()).endsWith(u"is not UTF-8 text; save the file as UTF-8"));
     }
 
     void whatIsOmittedIsNotManaged() {

@@ -323,6 +323,16 @@ private slots:
         VERIFY_ON(at, at->comesToSay(u"needs 8; it has 2"_s));
     }
 
+    void aFileInAnotherEncodingNeedsThatChoice() {
+        createTopic(u"cities"_s);
+        auto at = open({u"here"_s, u"import"_s, u"cities"_s, {}});
+        at->named<QLineEdit>("File")->setText(writeFile("cities.csv", "id;city\n1;K\xF6ln\n"));
+        VERIFY_ON(at, at->comesToSay(u"Line 2: It is not UTF-8 text."_s));
+        QVERIFY(!at->action("apply")->isEnabled());
+        at->choose("Encoding", u"Windows-1252"_s);
+        VERIFY_ON(at, at->comesToSay(u"Köln"_s) && at->getsPlan());
+    }
+
     void theFormDoesNotStayArmedForAnotherTopic() {
         createTopic(u"armed"_qs);
         auto at = open({u"here"_s, u"import"_s, u"armed"_s, {}});
