@@ -156,7 +156,7 @@ Result<QString> applicationPrefix(const QList<Variable>& variables) {
         const QString prefix = name.first(std::max<qsizetype>(0, name.indexOf(u"KAFKA_")));
         if (settingOf(name.sliced(prefix.size())) != kServersSetting && withoutSpring(name) != kServersSetting)
             continue;
-        if (prefix.isEmpty() || prefix == u"SPRING_")
+        if (prefix.isEmpty() || prefix == u"SPRING_" || withoutSpring(name) != name)
             return QString();
         prefixes.append(prefix);
         names.append(variable.name);
@@ -280,7 +280,7 @@ EnvSettings readEnv(const QString& text, const QProcessEnvironment& environment)
     QString loginFile;
     for (const auto& variable : reader.variables) {
         const QString name = variable.name.toUpper();
-        const bool isOfSpring = name.startsWith(u"SPRING_KAFKA_") && withoutSpring(name) != name;
+        const bool isOfSpring = withoutSpring(name) != name;
         const QString setting =
             isOfSpring ? withoutSpring(name) : settingOf(name.startsWith(*prefix) ? name.sliced(prefix->size()) : name);
         const bool isEmpty = variable.value && variable.value->isEmpty() && !setting.endsWith(u".algorithm");

@@ -9,6 +9,7 @@
 #include "models/client/key_store.h"
 #include "models/client/native.h"
 #include "models/client/platform_settings.h"
+#include "models/client/quarkus_settings.h"
 #include "models/client/registry_settings.h"
 #include "models/client/route_settings.h"
 #include "models/client/server_prefixes.h"
@@ -79,7 +80,7 @@ QList<SettingsDocument> javaDocuments(const QString& from, SettingsText& unreada
     for (const QString& part : from.split(springSeparator)) {
         auto& document = documents.emplaceBack();
         for (const auto& property : broker::readJavaProperties(part.toStdString())) {
-            const QString ownName = text(property.name).trimmed(), name = withoutSpring(ownName);
+            const QString ownName = text(property.name).trimmed(), name = withoutQuarkus(withoutSpring(ownName));
             const QString written = text(property.written);
             const int line = earlierLines + property.line;
             const bool isVerbatim = isLibrdkafkas(name) || isWindowsPath(name, written);
@@ -101,7 +102,9 @@ QList<SettingsDocument> javaDocuments(const QString& from, SettingsText& unreada
 
 SettingsText readJava(const QString& from, const QProcessEnvironment& environment, const SpringSource& source) {
     SettingsText unreadable;
-    SettingsText read = readSpring(javaDocuments(from, unreadable), environment, source);
+    const auto documents = javaDocuments(from, unreadable);
+    SettingsText read =
+        isQuarkus(documents) ? readQuarkus(documents, environment, source) : readSpring(documents, environment, source);
     read.unused += unreadable.unused;
     read.problems += unreadable.problems;
     return read;
@@ -157,6 +160,13 @@ SettingsText readAnyFormat(const QString& content, const QProcessEnvironment& en
         QFileInfo(path).isFile() ? QDir::cleanPath(QFileInfo(path).absoluteFilePath()) : QString(), springDocuments};
     if (isSpringYaml(from))
         return readSpringYaml(from, environment, source);
+    if (mayBeQuarkusYaml(from)) {
+        const auto documents = yamlDocuments(from);
+        if (!documents)
+            return {.problems = {documents.error()}};
+        if (isQuarkus(*documents))
+            return readQuarkus(*documents, environment, source);
+    }
     if (!isEnvText(from))
         return readJava(from, environment, source);
     EnvSettings read = readEnv(from, environment);
@@ -453,7 +463,7 @@ bool concernsSecurity(const QString& name) {
 
 QStringList warningsAbout(const PropertiesRead& read, const QString& file) {
     // A variable that was exported long ago can lead to another cluster than the file names.
-    QStringList warnings = read.notes.filter(QStringLiteral("SPRING_"));
+    QStringList warnings = read.notes.filter(QRegularExpression(QStringLiteral("SPRING_|Quarkus")));
     QStringList names = read.ignored;
     names.removeIf(std::not_fn(concernsSecurity));
     if (!names.isEmpty())

@@ -1,8 +1,8 @@
 #pragma once
 // Client settings from a file as people have them: a client.properties of Java, of Spring or of Confluent Cloud, kcat's
 // and librdkafka's, and what `samsa cluster up --secure` writes. Read as java.util.Properties reads them
-// (embedded-broker/base/java_properties.h). It also recognizes Spring's YAML (spring_settings.h) and .env files
-// (env_settings.h).
+// (embedded-broker/base/java_properties.h). It also recognizes the files of Spring (spring_settings.h) and Quarkus
+// (quarkus_settings.h), and .env files (env_settings.h).
 
 #include "models/client/client_config.h"
 
@@ -28,7 +28,7 @@ struct PropertiesRead {
 
 /// Nothing in a file of settings is a reason to refuse the others. `environment` fills in placeholders and chooses a
 /// profile. Leave it empty for text that may be a stranger's, which could send any variable to its own server. If the
-/// text is that of a file, `path` lets it find the files of Spring's profiles.
+/// text is that of a file, `path` lets it find the application's other files.
 PropertiesRead readProperties(const QString& text, const QProcessEnvironment& environment = {},
                               const QString& path = {});
 

@@ -65,6 +65,16 @@ bool isConnectionSetting(const QString& name) {
     return name.contains(kName);
 }
 
+QMap<QString, QString> connectionIn(const SettingsText& text) {
+    QMap<QString, QString> connection;
+    for (const auto& setting : text.settings)
+        if (isConnectionSetting(setting.name))
+            connection.insert(setting.name, setting.value);
+    for (const auto& problem : text.problems)
+        connection.insert(problem.what, problem.why);
+    return connection;
+}
+
 Result<QString> Placeholders::fill(const QString& text) const {
     int replacementsLeft = kReplacementsMax;
     return fillWithin(*this, text, replacementsLeft);

@@ -1,9 +1,10 @@
 #pragma once
-// What the readers of Java's, Spring's and .env files share. Each turns its file into settings with Kafka's names,
-// which properties_file.cpp then translates for librdkafka. Pure.
+// What the readers of Java's, Spring's, Quarkus's and .env files share. Each turns its file into settings with Kafka's
+// names, which properties_file.cpp then translates for librdkafka. Pure.
 
 #include "models/base/error.h"
 
+#include <QMap>
 #include <QStringList>
 #include <functional>
 #include <optional>
@@ -29,6 +30,9 @@ struct SettingsText {
 
 /// Whether the setting says where a cluster or its registry is, or how to log in there.
 bool isConnectionSetting(const QString& name);
+
+/// The connection settings and the problems. Two profiles with the same result need no choice.
+QMap<QString, QString> connectionIn(const SettingsText& text);
 
 /// Replaces ${NAME} and ${NAME:default}.
 struct Placeholders {

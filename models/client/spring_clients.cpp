@@ -3,6 +3,7 @@
 #include "models/base/reason.h"
 
 #include <QHash>
+#include <QMap>
 
 namespace models::client {
 
@@ -33,7 +34,8 @@ QList<const SpringSetting*> settingsInUse(const QList<SpringSetting>& namesakes)
     for (const auto& client : std::as_const(clients)) {
         const auto* chosen = settingOfClient(namesakes, client);
         used.append(chosen);
-        // Since version 3.1, Spring Boot ignores servers under `properties`. Earlier versions prefer them.
+        // Since version 3.1, Spring Boot ignores servers under `properties`. Earlier versions prefer them. A
+        // binder's `brokers` and its `configuration` have changed places too.
         if (chosen != nullptr && chosen->isProperty && chosen->setting.name == kServersSetting)
             used.append(settingOfClient(namesakes, client, true));
     }
@@ -42,7 +44,12 @@ QList<const SpringSetting*> settingsInUse(const QList<SpringSetting>& namesakes)
 }
 
 void addOneSetting(SettingsText& text, const QList<SpringSetting>& namesakes) {
-    const auto used = settingsInUse(namesakes);
+    QMap<QString, QList<SpringSetting>> byScope;
+    for (const auto& each : namesakes)
+        byScope[each.scope].append(each);
+    QList<const SpringSetting*> used;
+    for (const auto& ofScope : std::as_const(byScope))
+        used += settingsInUse(ofScope);
     const auto unfilled = std::ranges::find_if(used, [](const SpringSetting* each) { return !each->value; });
     const SpringSetting& first = unfilled != used.end() ? **unfilled : *used.first();
     const auto differs = [&first](const SpringSetting* each) {

@@ -73,6 +73,24 @@ QList<SpringFile> applicationFiles(const QString& path, const QStringList& profi
     return files;
 }
 
+QList<SpringFile> quarkusFiles(const QString& path, const QStringList& profiles) {
+    const QString working = workingFolderOf(path);
+    QStringList folders{working + kResourcesFolder, rootFolderOf(path), working + u"/config"_s};
+    folders.removeDuplicates();
+    QList<SpringFile> files;
+    addIfPresent(files, folders.first() + u"/META-INF/microprofile-config.properties"_s, false);
+    for (const auto& folder : std::as_const(folders))
+        for (const auto suffix : {".properties"_L1, ".yml"_L1, ".yaml"_L1})
+            for (const auto& end : nameEndsOf(profiles))
+                addIfPresent(files, folder + u'/' + kApplicationName + end + suffix, suffix != ".properties"_L1);
+    addIfPresent(files, working + u"/.env"_s, false);
+    const QFileInfo given(path);
+    const SpringFile own{QDir::cleanPath(given.absoluteFilePath())};
+    if (given.completeBaseName() != kApplicationName || std::ranges::count(files, own.path, &SpringFile::path) == 0)
+        return {own};
+    return files;
+}
+
 Result<QList<SpringFile>> importedFiles(const QString& location, const QString& importer, const QStringList& profiles) {
     static const QRegularExpression kLocation(uR"(\A(optional:)?(?:([\w-]{2,}):(?://)?)?(.*?)(?:\[(\.\w+)\])?\z)"_s);
     const auto parts = kLocation.match(location);

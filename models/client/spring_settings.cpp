@@ -23,9 +23,34 @@ struct KafkaName {
     QString name;
     QString client = {};     ///< "consumer", "producer", "admin" or "streams". It is empty if the name is for all.
     bool isProperty = false; ///< It is under `properties`.
+    QString scope = {};      ///< As in SpringSetting.
 };
 
-std::optional<KafkaName> kafkaNameOf(const QString& springName) {
+/// It stands for a binder's defaultBrokerPort, which is no setting of Kafka's.
+constexpr QLatin1String kBrokerPortName("default-broker-port");
+
+std::optional<KafkaName> binderNameOf(const QString& springName) {
+    static const QRegularExpression kName(
+        uR"(\A(spring[._]cloud[._]stream[._]kafka[._].+?[._])(?:(brokers)|(default[-_]?broker[-_]?port)|)"
+        uR"((?:configuration|(consumer|producer)[-_]?properties)[._\[]+(.+?)\]?)\z)"_s,
+        QRegularExpression::CaseInsensitiveOption);
+    const auto match = kName.match(springName);
+    if (!match.hasMatch())
+        return std::nullopt;
+    const QString scope = relaxed(match.captured(1));
+    if (match.hasCaptured(2))
+        return KafkaName{.name = kServersSetting, .scope = scope};
+    if (match.hasCaptured(3))
+        return KafkaName{.name = kBrokerPortName, .scope = scope};
+    QString name = match.captured(5);
+    if (springName.startsWith(u"SPRING_"))
+        name = name.toLower().replace(u'_', u'.');
+    if (!isConnectionSetting(name))
+        return std::nullopt;
+    return KafkaName{name, match.captured(4).toLower(), true, scope};
+}
+
+std::optional<KafkaName> bootNameOf(const QString& springName) {
     static const QRegularExpression kName(
         uR"(\Aspring[._]kafka[._](?:(consumer|producer|admin|streams)[._])?(properties[._\[]+)?(.+?)\]?\z)"_s,
         QRegularExpression::CaseInsensitiveOption);
@@ -56,6 +81,24 @@ std::optional<KafkaName> kafkaNameOf(const QString& springName) {
     }
     if (!found.client.isEmpty() && !isConnectionSetting(found.name))
         return std::nullopt;
+    return found;
+}
+
+/// A named binder of Spring Cloud Stream has an `environment`, in which all the other names may stand again.
+std::optional<KafkaName> kafkaNameOf(const QString& springName) {
+    static const QRegularExpression kNamedBinder(
+        uR"(\Aspring[._]cloud[._]stream[._]binders[._].+?[._]environment[._])"_s,
+        QRegularExpression::CaseInsensitiveOption);
+    const QString binder = kNamedBinder.match(springName).captured();
+    const QString name = springName.sliced(binder.size());
+    auto found = bootNameOf(name);
+    if (!found)
+        found = binderNameOf(name);
+    if (!found || binder.isEmpty())
+        return found;
+    if (!isConnectionSetting(found->name))
+        return std::nullopt;
+    found->scope.prepend(relaxed(binder));
     return found;
 }
 
@@ -159,11 +202,12 @@ public:
             const auto kafka = kafkaNameOf(setting.name);
             if (!kafka)
                 m_text.settings.append(setting);
-            else if (m_lastPlaces.value(relaxed(setting.name)) == i)
+            else if (kafka->name != kBrokerPortName && m_lastPlaces.value(relaxed(setting.name)) == i)
                 ofClients.append({{kafka->name, {}, setting.line, setting.name, setting.written},
-                                  valueOf(kafka->name, setting.value),
+                                  isBrokers(setting.name) ? brokersIn(setting) : valueOf(kafka->name, setting.value),
                                   kafka->client,
-                                  kafka->isProperty});
+                                  kafka->isProperty,
+                                  kafka->scope});
         }
         addEffectiveSettings(m_text, ofClients);
         m_variables.removeDuplicates();
@@ -185,6 +229,22 @@ public:
     }
 
 private:
+    static constexpr QLatin1String kBrokersName{"brokers"};
+
+    static bool isBrokers(const QString& name) { return relaxed(name).endsWith(u"binderbrokers"); }
+
+    /// A binder adds its default port to the hosts that have none. A named binder inherits the common one.
+    Result<QString> brokersIn(const Setting& setting) {
+        static const QRegularExpression kBareHost(uR"(((?:\A|,)\s*[^,:\s]+)(?=\s*(?:,|\z)))"_s);
+        const QString portName = setting.name.chopped(kBrokersName.size()) + kBrokerPortName;
+        auto written = variable(portName);
+        if (!written)
+            written = variable(portName.sliced(portName.lastIndexOf(u"spring", Qt::CaseInsensitive)));
+        const QString port = TRY(valueOf({}, written.value_or(u"9092"_s)));
+        QString hosts = TRY(valueOf({}, setting.value));
+        return hosts.replace(kBareHost, u"\\1:"_s + port.trimmed());
+    }
+
     Result<QString> valueOf(const QString& kafkaName, const QString& written) {
         const QString value = TRY(Placeholders{[this](const QString& name) { return variable(name); }}.fill(written));
         return kafkaName.endsWith(u"store.location") ? pathOf(value) : value;
@@ -206,17 +266,6 @@ private:
     QStringList m_variables;                ///< Those that the environment has given.
     SettingsText m_text;
 };
-
-/// Two profiles with the same result need no choice.
-QMap<QString, QString> connectionIn(const SettingsText& text) {
-    QMap<QString, QString> connection;
-    for (const auto& setting : text.settings)
-        if (isConnectionSetting(setting.name))
-            connection.insert(setting.name, setting.value);
-    for (const auto& problem : text.problems)
-        connection.insert(problem.what, problem.why);
-    return connection;
-}
 
 void flatten(const yaml::Node& node, const QString& name, SettingsDocument& document) {
     for (const auto& entry : node.entries)
@@ -489,7 +538,8 @@ SettingsText readSpringYaml(const QString& text, const QProcessEnvironment& envi
     SettingsText read = readSpring(*documents, environment, source);
     QStringList sections;
     read.settings.removeIf([&sections](const Setting& setting) {
-        const bool isOther = setting.nameInFile.isEmpty() && !setting.name.startsWith(u"spring.kafka.");
+        const bool isOther = setting.nameInFile.isEmpty() && !setting.name.startsWith(u"spring.kafka.") &&
+                             !setting.name.startsWith(u"spring.cloud.stream.kafka.");
         if (isOther)
             sections.append(sectionOf(setting.name));
         return isOther;

@@ -1,6 +1,6 @@
 #pragma once
-// Spring Boot's application.yml and application.properties: its names under spring.kafka, its placeholders and its
-// profiles. spring_clients.h decides between the settings of its clients.
+// Spring Boot's application.yml and application.properties: its names under spring.kafka and those of Spring Cloud
+// Stream, its placeholders and its profiles. spring_clients.h decides between the settings of its clients.
 
 #include "models/client/settings_text.h"
 #include "models/client/spring_files.h"

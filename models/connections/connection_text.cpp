@@ -142,7 +142,8 @@ Result<PastedConnection> parsePasted(const QString& text, const QProcessEnvironm
     static const QRegularExpression herokuName(QStringLiteral("(^|\\n)(export\\s+)?[A-Z][A-Z0-9_]*_TRUSTED_CERT="));
     // Java also takes a colon or a space for the equals sign.
     static const QRegularExpression setting(QStringLiteral(
-        R"((^|\n)\s*(spring[a-z.-]*|bootstrap\.servers|security\.protocol|sasl\.[a-z.]+|ssl\.[a-z.]+)[\s:])"));
+        R"((^|\n)\s*(spring[a-z.-]*|bootstrap\.servers|security\.protocol|sasl\.[a-z.]+|ssl\.[a-z.]+)[\s:]|)"
+        R"((^|\n)["']?(%[a-z,-]+|quarkus|kafka|mp)[a-z.-]*["']?:\s)"));
     Result<PastedConnection> pasted;
     if (clean.startsWith(QLatin1String("Endpoint=sb://"), Qt::CaseInsensitive))
         pasted = eventHubs(clean);

@@ -43,6 +43,11 @@ private slots:
         QVERIFY(!parsePasted({}));
     }
 
+    void quarkusYamlIsNoListOfServers() {
+        QCOMPARE(pasted(u"kafka:\n  bootstrap:\n    servers: a:1\n"_s).config.bootstrapServers, u"a:1"_s);
+        QCOMPARE(pasted(u"kafka:9092"_s).config.bootstrapServers, u"kafka:9092"_s);
+    }
+
     void javaClientProperties() {
         const auto text = pasted(u"# from the wiki\nbootstrap.servers=pkc-1.eu.aws.confluent.cloud:9092\nsecurity.protocol=SASL_SSL\nsasl.mechanism=PLAIN\n"
                                  "sasl.jaas.config=org.apache.kafka.common.security.plain.PlainLoginModule required \\\n  username=\"KEY\" password=\"SE\\\"CRET\";\n"
