@@ -90,6 +90,7 @@ constexpr Habit kHabits[]{
     {"profile|context create", "connection add", "--set|-s=brokers=(.*)>--servers+\\1"},
     {"kcat -L -t=>^", "topic describe"},
     {"kcat -L", "topic list"},
+    {R"(kcat -Q -J -t=(.*):(\d+):(\d+)>\1+-p+\2+--from+\3)", "consume --limit 1 --json"},
     {R"(kcat -Q -t=(.*):(\d+):(\d+)>\1+-p+\2+--from+\3)", R"(consume --limit 1 --format %o\n)"},
     {R"(kcat -Q -t=([^:]*).*>\1)", "topic describe"},
     {R"(kcat -P -c=\d+)", "produce", "-t=>^", "Samsa sends all lines; limit them with head"},
@@ -184,11 +185,12 @@ constexpr Note kNotes[]{
     {"kcat -C !-s !--raw", "unlike kcat, Samsa decodes what it can; --raw prints the stored bytes"},
     {"kcat -C -s=(?!(key=|value=)?avro$).*",
      "Samsa has no pack strings; it guesses numbers itself, and --decoder runs a program of your own"},
-    {"kcat -C -Z", "Samsa does not print NULL for a missing key or value; --json shows it as null"},
-    {"kcat -C -J", "the JSON is Samsa's own, which has value and timestamp where kcat has payload and ts"},
+    {"kcat -Z !-J !-P !-L !-Q", "Samsa does not print NULL for a missing key or value; --json shows it as null"},
+    {"kcat -J !-P !-L !-Q", "the JSON is Samsa's own, which has value and timestamp where kcat has payload and ts"},
+    {"kcat -J -L|-Q", "the JSON is Samsa's own, with other fields than kcat's"},
     {"kcat -P -K|-k=.* !--partitioner", "kcat places keys by CRC32; Samsa follows the keys in the topic, or else uses "
                                         "murmur2, unless you add --partitioner crc32"},
-    {R"(kcat -Q -t=.*:\d+:\d+)", "Samsa prints only the offset, and nothing if all messages are older"},
+    {R"(kcat -Q !-J -t=.*:\d+:\d+)", "Samsa prints only the offset, and nothing if all messages are older"},
     {"kafka-topics --list !--exclude-internal", "internal topics are left out; --internal lists them"},
     {R"(kafka-topics --topic=.*[*+?|(\[^$].*)",
      "Samsa does not read a topic's name as a regular expression; in 'samsa topic list', * stands for any text"},
@@ -318,7 +320,7 @@ QStringList withCommandFirst(QStringList words) {
         .replace(u"kafkacat"_s, u"kcat"_s);
     words.first().replace(wholeWord(u"kafka-(?:avro|protobuf|json-schema)-(console.*)"_s), u"kafka-\\1"_s);
     for (qsizetype at = 1; words.first() == u"kcat" && at < words.size(); ++at)
-        if (words[at].contains(wholeWord(u"-[CPLQJeq][A-Za-z]+"_s))) { // -Ct is -C -t
+        if (words[at].contains(wholeWord(u"-[CPLQJZequ][A-Za-z]+"_s))) { // -Ct is -C -t
             words.insert(at + 1, u'-' + words[at].sliced(2));
             words[at].truncate(2);
         } else if (words[at].contains(wholeWord(u"-[coKt].+"_s))) { // -c1 is -c 1
