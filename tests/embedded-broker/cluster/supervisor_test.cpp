@@ -1,4 +1,5 @@
 // The supervisor with real processes: only the broker is a fake one.
+#include "embedded-broker/cluster/cluster_file.h"
 #include "embedded-broker/cluster/home.h"
 #include "embedded-broker/cluster/port_move.h"
 #include "embedded-broker/platform/process.h"
@@ -402,14 +403,22 @@ private slots:
         QVERIFY(portOf(0) != first && portOf(0) != portOf(1));
     }
 
+    void removingWaitsForAClusterThatIsStopping_data() {
+        QTest::addColumn<bool>("hasSocketFile");
+        QTest::newRow("the socket is closed") << true;
+        QTest::newRow("the socket is removed") << false;
+    }
     void removingWaitsForAClusterThatIsStopping() {
+        QFETCH(const bool, hasSocketFile);
         ClusterHome home;
         auto client = ClusterClient::start(specOf("c", 1));
         QVERIFY(client.has_value() && client->call({.action = Action::Start}, kLimit).has_value());
         QVERIFY(client->call({.action = Action::Stop}, kLimit).has_value() && client->waitForEnd(kLimit).has_value());
-        // A supervisor that is stopping holds the lock, and has no socket.
+        // A supervisor that is stopping holds the lock, and takes no connections.
         auto lock = lockFile(pathsOf("c").lock(), true);
         QVERIFY(lock.has_value());
+        if (hasSocketFile)
+            QVERIFY(static_cast<bool>(platform::listenLocally(pathsOf("c").directory + '/' + kSocketName)));
         const std::jthread supervisor([&lock] {
             std::this_thread::sleep_for(milliseconds(200));
             lock->reset();
