@@ -10,6 +10,7 @@ struct SummaryFigure {
     QString value;       ///< "74%"
     QString detail = {}; ///< "on broker 2"
     CellState state = CellState::Normal;
+    QString doubt = {}; ///< Sentences that say why the value is not sure. They are shown on demand.
     bool operator==(const SummaryFigure&) const = default;
 };
 
@@ -18,6 +19,7 @@ struct Summary {
     QStringList sentences = {};
     CellState state = CellState::Normal;
     QList<SummaryFigure> figures = {};
+    QString doubt = {}; ///< Sentences that say why the headline is not sure. They are shown on demand.
     bool operator==(const Summary&) const = default;
 };
 

@@ -1,6 +1,6 @@
 #include "ui/changes/summary_card.h"
 
-#include "ui/widgets/label.h"
+#include "ui/widgets/doubt.h"
 
 #include <QFrame>
 
@@ -36,12 +36,12 @@ SummaryCard::SummaryCard(const QString& name, QWidget* parent)
     : Card(parent)
     , m_halves(new QBoxLayout(QBoxLayout::LeftToRight))
     , m_figureRow(new QHBoxLayout)
-    , m_headline(new widgets::PlainLabel({}, this, theme::Face::Title))
+    , m_headline(new widgets::DoubtedLabel(this, theme::Face::Title))
     , m_sentences(new widgets::PlainLabel({}, this, theme::Face::Text, theme::Ink::Secondary)) {
     setAccessibleName(name);
     auto* words = new QVBoxLayout;
     words->setSpacing(theme::kGap / 2);
-    for (auto* label : {m_headline, m_sentences}) {
+    for (auto* label : QList<widgets::PlainLabel*>{m_headline, m_sentences}) {
         label->setWordWrap(true);
         words->addWidget(label);
     }
@@ -59,11 +59,11 @@ void SummaryCard::addFigure() {
     line->setFixedWidth(1);
     const FigureLabels labels{column, line,
                               new widgets::PlainLabel({}, column, theme::Face::Small, theme::Ink::Secondary),
-                              new widgets::PlainLabel({}, column, theme::Face::Figure),
+                              new widgets::DoubtedLabel(column, theme::Face::Figure),
                               new widgets::PlainLabel({}, column, theme::Face::Small, theme::Ink::Secondary)};
     auto* texts = new QVBoxLayout;
     texts->setSpacing(1);
-    for (auto* label : {labels.title, labels.value, labels.detail}) {
+    for (auto* label : QList<widgets::PlainLabel*>{labels.title, labels.value, labels.detail}) {
         label->setWordWrap(true);
         texts->addWidget(label);
     }
@@ -82,7 +82,7 @@ void SummaryCard::setSummary(const models::Summary& summary) {
         return;
     m_summary = summary;
     setTone(toneOfSummary(summary.state));
-    m_headline->setText(summary.headline);
+    m_headline->set(summary.headline, summary.doubt);
     m_sentences->setText(summary.sentences.join(u' '));
     m_sentences->setVisible(!summary.sentences.isEmpty());
     while (m_figures.size() < summary.figures.size())
@@ -90,7 +90,7 @@ void SummaryCard::setSummary(const models::Summary& summary) {
     for (qsizetype i = 0; i < m_figures.size(); ++i) {
         const auto figure = summary.figures.value(i);
         m_figures[i].title->setText(figure.title);
-        m_figures[i].value->setText(figure.value);
+        m_figures[i].value->set(figure.value, figure.doubt);
         m_figures[i].value->setInk(inkOfFigure(figure.state));
         m_figures[i].detail->setText(figure.detail);
         m_figures[i].detail->setVisible(!figure.detail.isEmpty());

@@ -4,6 +4,10 @@
 #include "models/base/summary.h"
 #include "ui/widgets/card.h"
 
+namespace ui::widgets {
+class DoubtedLabel;
+}
+
 namespace ui::changes {
 
 class SummaryCard : public widgets::Card {
@@ -19,7 +23,7 @@ private:
         QWidget* column;
         QWidget* line;
         widgets::PlainLabel* title;
-        widgets::PlainLabel* value;
+        widgets::DoubtedLabel* value;
         widgets::PlainLabel* detail;
     };
     void addFigure();
@@ -28,7 +32,7 @@ private:
     models::Summary m_summary;
     QBoxLayout* m_halves;
     QHBoxLayout* m_figureRow;
-    widgets::PlainLabel* m_headline;
+    widgets::DoubtedLabel* m_headline;
     widgets::PlainLabel* m_sentences;
     QList<FigureLabels> m_figures; ///< Those that the summary does not need are hidden.
 };
