@@ -53,8 +53,6 @@ QVariant cellOf(const AuditRow& row, int column, int role) {
         return format::dateTime(row.startedMs).section(u'.', 0, 0);
     case AuditTableModel::SentenceColumn:
         return row.sentence;
-    case AuditTableModel::UndoColumn:
-        return undoRefusal(row).isEmpty() ? AuditTableModel::tr("available") : AuditTableModel::tr("unavailable");
     case AuditTableModel::ClusterColumn:
         return row.clusterName;
     case AuditTableModel::ActionColumn:
@@ -107,9 +105,6 @@ AuditTableModel::AuditTableModel(AuditLog* log, const operations::Registry* regi
                           {u"actor"_s, tr("User")},
                           {u"change"_s, tr("Change")},
                           {u"outcome"_s, tr("Outcome")},
-                          {.id = u"undo"_s,
-                           .title = tr("Undo"),
-                           .toolTip = tr("An undo is refused if the same thing has been changed again")},
                           {u"cluster"_s, tr("Cluster")},
                           {.id = u"action"_s, .title = tr("Action"), .shownAtFirst = false},
                           {.id = u"target"_s, .title = tr("Target"), .shownAtFirst = false},

@@ -24,7 +24,6 @@ public:
         ActorColumn,
         SentenceColumn,
         OutcomeColumn,
-        UndoColumn,
         ClusterColumn,
         ActionColumn,
         TargetColumn,

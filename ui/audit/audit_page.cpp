@@ -12,7 +12,6 @@
 #include "ui/audit/wording.h"
 #include "ui/changes/change_flow.h"
 #include "ui/changes/inspector_split.h"
-#include "ui/changes/summary_card.h"
 #include "ui/shell/error_text.h"
 #include "ui/widgets/card.h"
 #include "ui/widgets/column_menu.h"
@@ -36,7 +35,6 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr qint64 kHourMs = 3'600'000;
-constexpr int kSummaryEveryMs = 5000;
 const auto kHere = u"audit"_s;
 const auto kColumnsKey = u"table"_s;
 
@@ -49,12 +47,9 @@ QString commandOf(const AuditEntry& entry) {
 AuditPage::AuditPage(shell::PageContext& context, AuditTools tools, QWidget* parent)
     : Page(context, parent)
     , m_tools(std::move(tools))
-    , m_model(new AuditTableModel(m_tools.log, m_tools.registry, this))
-    , m_summary(new changes::SummaryCard(tr("Summary"), this)) {
+    , m_model(new AuditTableModel(m_tools.log, m_tools.registry, this)) {
     m_model->setWording(Wording::sentenceOf);
-    m_summary->hide();
     auto* page = widgets::pageLayout(this);
-    page->addWidget(m_summary);
     page->addLayout(makeFilters());
     auto* split = new changes::InspectorSplit(this);
     makeList(split);
@@ -72,9 +67,8 @@ AuditPage::AuditPage(shell::PageContext& context, AuditTools tools, QWidget* par
             m_table->selectRow(0);
         refresh();
     });
-    connect(m_model, &AuditTableModel::rowsUpdated, this, [this] { showSummary(); });
+    connect(m_model, &AuditTableModel::rowsUpdated, this, [this] { showUsefulColumns(); });
     connect(m_model, &AuditTableModel::failed, this, [this](const models::Error& error) {
-        m_summary->hide();
         m_stack->state()->showFailed(tr("The history cannot be read"), shell::whatFailed(error), shell::nextStep(error),
                                      m_again);
         m_stack->showState();
@@ -85,12 +79,6 @@ AuditPage::AuditPage(shell::PageContext& context, AuditTools tools, QWidget* par
     m_poll->setInterval(1000);
     if (m_tools.log)
         connect(m_poll, &QTimer::timeout, this, [this] { m_tools.log->checkForChanges(); });
-    auto* aging = new QTimer(this); // The summary says how long ago the latest entry was made.
-    connect(aging, &QTimer::timeout, m_summary, [this] {
-        if (m_summary->isVisible())
-            showSummary();
-    });
-    aging->start(kSummaryEveryMs);
     m_listState.attach(this, m_table);
     context.onTick(this, [this] { // clusters connect and are locked elsewhere
         if (const auto* entry = chosen())
@@ -132,14 +120,11 @@ void AuditPage::makeList(QWidget* parent) {
     m_table->setInitialWidths({{u"time"_s, 170},
                                {u"actor"_s, 64},
                                {u"outcome"_s, 90},
-                               {u"undo"_s, 96},
                                {u"cluster"_s, 70},
                                {u"action"_s, 150},
                                {u"target"_s, 200},
                                {u"principal"_s, 110}},
                               u"change"_s);
-    m_table->setNarrow({{u"time"_s, 170}, {u"actor"_s, 64}, {u"change"_s, 300}, {u"cluster"_s, 70}},
-                       {u"detail"_s, u"principal"_s, u"cluster"_s, u"undo"_s, u"actor"_s});
     m_table->setCellStyle([](const QModelIndex& index) {
         widgets::CellStyle look{.face = theme::Face::Text};
         const QString state = index.data(models::StateRole).toString();
@@ -232,6 +217,7 @@ void AuditPage::open(const shell::Location& place) {
     m_place = question;
     if (const auto state = context().state({{}, kHere, {}, {}}, kColumnsKey).toByteArray(); !state.isEmpty())
         m_table->restoreState(QJsonDocument::fromJson(state).object());
+    showUsefulColumns();
     if (other) {
         m_search->setText(place.view.value(u"filter"_s));
         m_time->setCurrentIndex(std::max(0, m_time->findData(place.view.value(u"time"_s).toInt())));
@@ -344,17 +330,16 @@ bool AuditPage::isFiltered() const {
     return !query.words.isEmpty() || !query.kind.isEmpty() || query.sinceMs > 0;
 }
 
-void AuditPage::showSummary() {
-    const auto entries = m_model->entries();
-    m_summary->setVisible(!entries.isEmpty());
-    if (entries.isEmpty())
-        return;
-    auto summary = Wording::summaryOf(entries, QDateTime::currentMSecsSinceEpoch());
-    if (entries.size() >= m_model->query().count)
-        summary.sentences.prepend(tr("Only the newest %L1 entries are listed and counted.").arg(entries.size()));
-    else if (isFiltered())
-        summary.sentences.prepend(tr("Only the entries that match the filters are counted."));
-    m_summary->setSummary(summary);
+/// Hides the outcome while every change has simply succeeded, and the cluster while only one is listed.
+void AuditPage::showUsefulColumns() {
+    const auto isPlain = [](const AuditEntry& entry) {
+        return entry.outcome == models::audit::Outcome::Done && entry.undoneBy == 0 && !entry.continues;
+    };
+    m_table->setColumnHidden(AuditTableModel::OutcomeColumn, std::ranges::all_of(m_model->rows(), isPlain));
+    m_table->setColumnHidden(AuditTableModel::ClusterColumn, !m_model->query().clusterKey.isEmpty());
+    // This also shares the width among the columns that are left.
+    m_table->setNarrow({{u"time"_s, 170}, {u"actor"_s, 64}, {u"change"_s, 300}, {u"cluster"_s, 70}},
+                       {u"detail"_s, u"principal"_s, u"actor"_s});
 }
 
 void AuditPage::refresh() {
@@ -381,10 +366,8 @@ void AuditPage::refresh() {
         if (isFiltered())
             m_stack->state()->showEmpty(tr("No results"), tr("No change matches these filters."), nullptr, u"search"_s);
         else
-            m_stack->state()->showEmpty(
-                tr("No changes yet"),
-                tr("Each change that Samsa makes is listed here, with the values before and after."), nullptr,
-                u"history"_s);
+            m_stack->state()->showEmpty(tr("No changes yet"), tr("Changes that you make with Samsa appear here."),
+                                        nullptr, u"history"_s);
         m_stack->showState();
     }
     emit headerChanged();
@@ -437,9 +420,19 @@ shell::PageHeader AuditPage::header() const {
     shell::PageHeader header;
     header.title = tr("History");
     header.tools = m_search;
-    header.actions = {m_copy, m_export, m_undo};
-    header.quiet = {m_copy};
+    if (m_model->rowCount() > 0) {
+        header.actions = {m_copy, m_export, m_undo};
+        header.quiet = {m_copy, m_export};
+    }
     return header;
+}
+
+QStringList AuditPage::status() const {
+    const int count = m_model->rowCount();
+    if (count == 0)
+        return {};
+    return {count >= m_model->query().count ? tr("Only the newest %L1 entries are listed").arg(count)
+                                            : tr("Only what Samsa did on this computer is listed")};
 }
 
 QWidget* AuditPage::firstFocus() {

@@ -25,8 +25,7 @@ class Registry;
 }
 namespace ui::changes {
 class ChangeFlow;
-class SummaryCard;
-} // namespace ui::changes
+}
 namespace ui::widgets {
 class Card;
 class SearchField;
@@ -56,6 +55,7 @@ public:
 
     void open(const shell::Location& place) override;
     [[nodiscard]] shell::PageHeader header() const override;
+    [[nodiscard]] QStringList status() const override;
     [[nodiscard]] shell::Location location() const override { return m_listState.applyTo(m_place); }
     [[nodiscard]] QWidget* firstFocus() override;
 
@@ -68,7 +68,7 @@ private:
     void makeList(QWidget* parent);
     void makeInspector(QWidget* parent);
     void makeActions();
-    void showSummary();
+    void showUsefulColumns();
     [[nodiscard]] bool isFiltered() const;
     void fillChoices();
     void search(); ///< by what the fields say
@@ -81,7 +81,6 @@ private:
     AuditTools m_tools;
     models::audit::AuditTableModel* m_model;
     QPointer<changes::ChangeFlow> m_flow; ///< of the cluster whose change was undone last
-    changes::SummaryCard* m_summary;
     QComboBox* m_cluster = nullptr;
     QComboBox* m_kind = nullptr;
     QComboBox* m_time = nullptr;

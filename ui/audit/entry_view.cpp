@@ -7,8 +7,6 @@
 #include "ui/widgets/command_box.h"
 #include "ui/widgets/label.h"
 
-#include <QClipboard>
-#include <QGuiApplication>
 #include <QVBoxLayout>
 
 namespace ui::audit {
@@ -65,6 +63,8 @@ EntryView::EntryView(QWidget* parent)
 }
 
 void EntryView::addText(const QString& text, theme::Face face, theme::Ink ink) {
+    if (text.isEmpty())
+        return;
     auto* label = new widgets::PlainLabel(text, m_content, face, ink);
     label->setWordWrap(true);
     m_content->layout()->addWidget(label);
@@ -96,6 +96,17 @@ void EntryView::addCommand(const QString& title, const QString& command) {
     m_content->layout()->addWidget(new widgets::CommandBox(command, m_content));
 }
 
+void EntryView::addRecord(const AuditEntry& entry) {
+    auto* record = new widgets::PlainLabel(storedRecordOf(entry), m_content, theme::Face::Mono, theme::Ink::Secondary);
+    record->setWordWrap(true);
+    record->hide();
+    auto* toggle =
+        widgets::localAction(m_content, tr("Stored record"), [record] { record->setVisible(record->isHidden()); });
+    auto* button = (new widgets::Button(toggle, theme::ButtonKind::Quiet, m_content))->small();
+    m_content->layout()->addWidget(button);
+    m_content->layout()->addWidget(record);
+}
+
 void EntryView::show(const AuditEntry& entry) {
     if (m_shown == entry)
         return;
@@ -112,10 +123,8 @@ void EntryView::show(const AuditEntry& entry) {
     addText(Wording::originOf(entry), theme::Face::Text, theme::Ink::Secondary);
     addText(Wording::resultOf(entry), theme::Face::Text,
             entry.outcome == Outcome::Failed ? theme::Ink::Bad : theme::Ink::Primary);
-    if (isApplied(entry.outcome)) {
-        const QString refusal = undoRefusal(entry);
-        addText(refusal.isEmpty() ? tr("You can undo it, unless the same thing has been changed again.") : refusal);
-    }
+    if (isApplied(entry.outcome))
+        addText(undoRefusal(entry), theme::Face::Text, theme::Ink::Secondary);
     for (const auto& link : linksOf(entry).mid(0, 2)) {
         const QString text = entry.detail.contains(link) ? tr("Show the message") : tr("Show the original");
         auto* action = widgets::localAction(m_content, text, [this, link] { emit linkChosen(link); });
@@ -130,13 +139,7 @@ void EntryView::show(const AuditEntry& entry) {
         addCommand(entry.samsaCommand.isEmpty() ? tr("The same on the command line")
                                                 : tr("The same with Kafka's tools"),
                    entry.command);
-    addHeading(tr("Stored record"));
-    const QString record = storedRecordOf(entry);
-    addText(record, theme::Face::Mono, theme::Ink::Secondary);
-    // Tab reaches this button, and so scrolls to the record.
-    auto* copy = widgets::localAction(m_content, tr("Copy the record"),
-                                      [record] { QGuiApplication::clipboard()->setText(record); });
-    column->addWidget((new widgets::Button(copy, theme::ButtonKind::Normal, m_content))->small(), 0, Qt::AlignLeading);
+    addRecord(entry);
     m_column->addWidget(m_content);
     m_content->setVisible(true);
 }

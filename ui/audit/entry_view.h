@@ -24,6 +24,8 @@ private:
     void addHeading(const QString& title);
     void addValues(const models::audit::AuditEntry& entry);
     void addCommand(const QString& title, const QString& command);
+    /// The record stays folded until its button is pressed.
+    void addRecord(const models::audit::AuditEntry& entry);
 
     QVBoxLayout* m_column;
     QWidget* m_content = nullptr;

@@ -1,6 +1,10 @@
 #include "ui/audit/wording.h"
 
+#include "models/base/format.h"
 #include "models/topics/setting_guide.h"
+#include "ui/widgets/many.h"
+
+#include <QRegularExpression>
 
 namespace ui::audit {
 
@@ -46,6 +50,7 @@ const char* pastTenseOf(const QString& kind) {
         {u"RemoveConnection"_s, QT_TRANSLATE_NOOP("ui::audit::Wording", "Removed connection %1")},
         {u"RemoveMasks"_s, QT_TRANSLATE_NOOP("ui::audit::Wording", "Removed masking rules from %1")},
         {u"RemoveMember"_s, QT_TRANSLATE_NOOP("ui::audit::Wording", "Removed a member from group %1")},
+        {u"ReplayMessages"_s, QT_TRANSLATE_NOOP("ui::audit::Wording", "Sent messages to %1")},
         {u"ResetApplication"_s, QT_TRANSLATE_NOOP("ui::audit::Wording", "Reset application %1")},
         {u"ResetCluster"_s, QT_TRANSLATE_NOOP("ui::audit::Wording", "Reset cluster %1")},
         {u"ResetOffsets"_s, QT_TRANSLATE_NOOP("ui::audit::Wording", "Reset the offsets of %1")},
@@ -85,7 +90,20 @@ QString settingValueText(const QString& name, const QString& stored) {
         .arg(models::topics::settingShown(name, stored.chopped(kStoredDefaultMark.size())));
 }
 
+/// Returns how many messages a replay or an import has delivered, or -1 if its entry does not say so in English.
+qint64 arrivedCountOf(const Wording::AuditEntry& entry) {
+    static const QRegularExpression arrived(uR"(\A(\d[\d,]*) messages? arrived)"_s);
+    const auto match = arrived.match(entry.detail);
+    return entry.kind == u"ReplayMessages" && match.hasMatch() ? match.captured(1).remove(u',').toLongLong() : -1;
+}
+
 QString appliedChangeText(const Wording::AuditEntry& entry, const QString& target) {
+    if (const qint64 count = arrivedCountOf(entry); count >= 0) {
+        const QString sentence = entry.samsaCommand.contains(u" --to-original")
+                                     ? Wording::tr("Resent %1 dead letter(s) to %2", nullptr, widgets::many(count))
+                                     : Wording::tr("Sent %1 message(s) to %2", nullptr, widgets::many(count));
+        return sentence.arg(models::format::count(count), target);
+    }
     const bool isOneSetting =
         entry.kind == u"AlterConfig" && entry.after.contains(u": ") && !entry.after.contains(u'\n');
     if (isOneSetting) {
@@ -97,12 +115,6 @@ QString appliedChangeText(const Wording::AuditEntry& entry, const QString& targe
         return Wording::tr(sentence).arg(target.section(u'/', -1));
     const char* sentence = pastTenseOf(entry.kind);
     return sentence != nullptr ? Wording::tr(sentence).arg(target) : QString();
-}
-
-bool recordsChange(const Wording::AuditEntry& entry) {
-    using namespace models::audit;
-    return entry.kind != kUnlockKind && entry.kind != kExportKind && entry.kind != kCopyKind &&
-           entry.kind != kRevealKind;
 }
 
 } // namespace
@@ -134,8 +146,7 @@ QString Wording::resultOf(const AuditEntry& entry) {
     const QString detail = detailText(entry);
     switch (entry.outcome) {
     case Outcome::Done:
-        return entry.continues ? tr("The cluster accepted it, and continued the work in the background.")
-                               : tr("It succeeded.");
+        return entry.continues ? tr("The cluster continued it in the background.") : QString();
     case Outcome::Incomplete:
         return tr("It is incomplete: %1").arg(detail);
     case Outcome::Refused:
@@ -161,45 +172,6 @@ QList<models::audit::ValueLine> Wording::valuesOf(const AuditEntry& entry) {
                 *text = settingValueText(setting, *text);
     }
     return values;
-}
-
-models::Summary Wording::summaryOf(const QList<AuditEntry>& entries, qint64 nowMs) {
-    QMap<Outcome, int> counts;
-    int changes = 0, undoable = 0;
-    for (const auto& entry : entries) {
-        if (!recordsChange(entry))
-            continue;
-        ++changes;
-        ++counts[entry.outcome];
-        undoable += undoRefusal(entry).isEmpty() ? 1 : 0;
-    }
-    const int applied = counts.value(Outcome::Done);
-    models::Summary summary;
-    if (changes == 0)
-        summary.headline = tr("Nothing was changed");
-    else if (applied == changes)
-        summary.headline = tr("%Ln change(s) were applied", nullptr, changes);
-    else
-        summary.headline = tr("%L1 of %Ln change(s) were applied", nullptr, changes).arg(applied);
-    if (const int count = counts.value(Outcome::Failed); count > 0)
-        summary.sentences.append(tr("%Ln change(s) failed.", nullptr, count));
-    if (const int count = counts.value(Outcome::Incomplete); count > 0)
-        summary.sentences.append(tr("%Ln change(s) left something out.", nullptr, count));
-    if (const int count = counts.value(Outcome::Refused); count > 0)
-        summary.sentences.append(tr("Samsa refused %Ln change(s).", nullptr, count));
-    if (const int count = counts.value(Outcome::Unknown); count > 0)
-        summary.sentences.append(tr("The outcome of %Ln change(s) is unknown.", nullptr, count));
-    if (const int count = counts.value(Outcome::Intended); count > 0)
-        summary.sentences.append(tr("%Ln change(s) have not finished.", nullptr, count));
-    if (const auto others = static_cast<int>(entries.size()) - changes; others > 0)
-        summary.sentences.append(tr("%Ln entry(s) record an unlock or a read of messages.", nullptr, others));
-    summary.sentences.append(tr("History lists only what was done with Samsa on this computer."));
-    const AuditEntry& latest = entries.first();
-    summary.figures = {{tr("Latest entry"), models::format::age(std::max<qint64>(0, nowMs - latest.startedMs)),
-                        latest.actor.isEmpty() ? QString() : tr("by %1").arg(latest.actor)},
-                       {tr("Undo is available"), models::format::count(undoable),
-                        undoable > 0 ? tr("unless changed again") : QString()}};
-    return summary;
 }
 
 } // namespace ui::audit

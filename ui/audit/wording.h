@@ -1,8 +1,7 @@
 #pragma once
-// How the History page words an entry of the audit log, and a list of them. Pure.
+// How the History page words an entry of the audit log. Pure.
 
 #include "models/audit/entry_text.h"
-#include "models/base/summary.h"
 
 #include <QCoreApplication>
 
@@ -18,12 +17,10 @@ public:
     static QString sentenceOf(const AuditEntry& entry);
     /// Who made the change, where and when.
     static QString originOf(const AuditEntry& entry);
-    /// Whether it worked, and why not.
+    /// What went wrong, or has not ended. It is empty for a change that simply succeeded.
     static QString resultOf(const AuditEntry& entry);
     /// The values before and after, with settings as people read them: "7 days (default)", "no limit".
     static QList<models::audit::ValueLine> valuesOf(const AuditEntry& entry);
-    /// `entries` are the newest first, and there is at least one.
-    static models::Summary summaryOf(const QList<AuditEntry>& entries, qint64 nowMs);
 };
 
 } // namespace ui::audit

@@ -8,6 +8,7 @@
 #include "ui/audit/entry_view.h"
 #include "ui/audit/wording.h"
 #include "ui/theme/style.h"
+#include "ui/widgets/button.h"
 #include "ui/widgets/label.h"
 #include "ui/widgets/table_view.h"
 
@@ -67,17 +68,26 @@ private slots:
         entry.outcome = Outcome::Done;
         QCOMPARE(Wording::sentenceOf(entry), u"Set max.compaction.lag.ms of orders to 1 s"_s);
         QCOMPARE(Wording::valuesOf(entry).first().before, u"no limit (default)"_s);
-        QList entries{entry};
+        QCOMPARE(Wording::resultOf(entry), QString());
         for (const auto outcome : {Outcome::Failed, Outcome::Refused, Outcome::Unknown, Outcome::Intended}) {
             entry.outcome = outcome;
             QCOMPARE(Wording::sentenceOf(entry), u"Change settings: orders"_s);
-            entries.append(entry);
+            QVERIFY(!Wording::resultOf(entry).isEmpty());
         }
-        entry.kind = audit::kUnlockKind;
+    }
+
+    void aReplaySaysWhatItSent() {
+        using ui::audit::Wording;
+        AuditEntry entry;
+        entry.kind = u"ReplayMessages"_s;
+        entry.target = u"orders"_s;
         entry.outcome = Outcome::Done;
-        const auto summary = Wording::summaryOf(entries << entry, 0);
-        QVERIFY2(summary.headline.startsWith(u"1 of 5 change"), qPrintable(summary.headline));
-        QVERIFY(summary.sentences.join(u' ').contains(u"is unknown"));
+        entry.detail = u"30 messages arrived, 4 kB"_s;
+        QCOMPARE(Wording::sentenceOf(entry), u"Sent 30 message(s) to orders"_s);
+        entry.samsaCommand = u"samsa replay -t orders.DLT --to-original -c dev"_s;
+        QCOMPARE(Wording::sentenceOf(entry), u"Resent 30 dead letter(s) to orders"_s);
+        entry.detail = u"stopped after 12 messages; it can be continued"_s;
+        QCOMPARE(Wording::sentenceOf(entry), u"Sent messages to orders"_s);
     }
 
     void listsFiltersAndGoesOn() {
@@ -114,6 +124,13 @@ private slots:
             return texts.join(u'|');
         };
         QVERIFY2(said().contains(u"<b>payments</b>"_s), qPrintable(said()));
+        QVERIFY(table->isColumnHidden(audit::AuditTableModel::OutcomeColumn));
+        QVERIFY(table->isColumnHidden(audit::AuditTableModel::ClusterColumn));
+        QVERIFY(!said().contains(u"kind: AlterConfig"_s));
+        for (auto* button : page.findChildren<ui::widgets::Button*>())
+            if (button->text() == u"Stored record")
+                button->click();
+        QVERIFY2(said().contains(u"kind: AlterConfig"_s), qPrintable(said()));
         auto* undo = context.registry.find(u"audit.undo"_s);
         QVERIFY(!undo->isEnabled());
         QVERIFY2(undo->refusal().contains(u"earlier version"_s), qPrintable(undo->refusal()));
@@ -130,6 +147,7 @@ private slots:
         emit clusters->activated(0);
         QTRY_COMPARE_WITH_TIMEOUT(model->rowCount(), 4, 20'000);
         QVERIFY(page.location().view.contains(u"of"_s));
+        QVERIFY(!table->isColumnHidden(audit::AuditTableModel::ClusterColumn));
         page.open({u"dev"_s, u"audit"_s, {}, {{u"of"_s, {}}, {u"kind"_s, u"CreateTopic"_s}}});
         QTRY_COMPARE_WITH_TIMEOUT(model->rowCount(), 2, 20'000);
 
