@@ -18,6 +18,33 @@ const QString kHidden = QStringLiteral("\u2022\u2022\u2022");
 std::pair<int, QString> placeOf(const client::ConfigResource& resource) {
     return {static_cast<int>(resource.kind), resource.name};
 }
+
+/// Rows are sorted by this letter, and then by name.
+QChar sortRankOf(const SettingRow& row) {
+    if (row.featured && row.changes)
+        return u'a';
+    if (row.setHere)
+        return u'b';
+    if (row.featured)
+        return u'c';
+    return row.entry.source == client::ConfigSource::Default ? u'e' : u'd';
+}
+
+/// "7 days", or "7 days → 1 day" while an edit waits.
+QString settingValueCell(const SettingRow& row) {
+    const auto shown = [&entry = row.entry](const std::optional<QString>& value) {
+        if (entry.sensitive)
+            return kHidden;
+        return value ? settingShown(entry.name, *value) : QString();
+    };
+    if (!row.changes)
+        return shown(row.entry.value);
+    QString next = shown(row.wanted ? row.wanted : row.without);
+    if (!row.wanted)
+        next = row.without && !row.entry.sensitive ? SettingTableModel::tr("%1, the default").arg(next)
+                                                   : SettingTableModel::tr("the default");
+    return SettingTableModel::tr("%1 \u2192 %2", "before, after").arg(shown(row.entry.value), next).trimmed();
+}
 } // namespace
 
 QString sourceText(client::ConfigSource source) {
@@ -41,9 +68,11 @@ QString sourceText(client::ConfigSource source) {
 }
 
 SettingTableModel::SettingTableModel(QObject* parent)
-    : SnapshotTableModel({{QStringLiteral("name"), tr("Setting")}, {QStringLiteral("now"), tr("Now"), true}, {QStringLiteral("new"), tr("New")},
-                             {QStringLiteral("source"), tr("Set by")}, {QStringLiteral("meaning"), tr("What it does")}},
-          parent) {}
+    : SnapshotTableModel({{QStringLiteral("name"), tr("Setting")},
+                          {QStringLiteral("now"), tr("Value")},
+                          {QStringLiteral("source"), tr("Set by")},
+                          {QStringLiteral("meaning"), tr("What it does")}},
+                         parent) {}
 
 void SettingTableModel::setResource(const client::ConfigResource& resource, const QStringList& names) {
     if (resource == m_resource && names == m_names)
@@ -169,7 +198,7 @@ QVariant SettingTableModel::cell(const SettingRow& row, int column, int role) co
         return entry.readOnly ? QStringLiteral("off") : row.changes ? QStringLiteral("changed") : row.setHere ? QStringLiteral("set") : QStringLiteral("ok");
     if (role == Qt::ToolTipRole && column == NowColumn)
         return entry.value && !entry.sensitive ? *entry.value : QString();
-    // Said by its grey, once for all in the page's header, and here.
+    // The row is gray, and this says why.
     if (role == Qt::ToolTipRole && entry.readOnly && column != MeaningColumn)
         return tr("Read-only: cannot be changed while brokers are running.");
     if (role == Qt::AccessibleTextRole && entry.readOnly && column == NameColumn)
@@ -177,18 +206,13 @@ QVariant SettingTableModel::cell(const SettingRow& row, int column, int role) co
     if (role != Qt::DisplayRole && role != SortRole)
         return {};
     if (role == SortRole && column == NameColumn)
-        return QChar(row.featured && row.changes ? u'a' : row.setHere ? u'b' : row.featured ? u'c' : u'd') + entry.name;
+        return QString(sortRankOf(row) + entry.name);
     switch (column) {
     case NameColumn: return entry.name;
-    case NowColumn: return entry.sensitive ? kHidden : entry.value ? settingShown(entry.name, *entry.value) : QString();
-    case NewColumn: {
-        if (!row.changes)
-            return QString();
-        if (row.wanted)
-            return entry.sensitive ? kHidden : settingShown(entry.name, *row.wanted);
-        return row.without && !entry.sensitive ? tr("%1, the default").arg(settingShown(entry.name, *row.without)) : tr("the default");
-    }
-    case SourceColumn: return sourceText(entry.source);
+    case NowColumn:
+        return settingValueCell(row);
+    case SourceColumn:
+        return entry.source == client::ConfigSource::Default ? QString() : sourceText(entry.source);
     case MeaningColumn: return settingGuide(entry.name).meaning;
     default: return {};
     }

@@ -1,5 +1,6 @@
 #pragma once
-// Settings of a topic, a broker or all brokers as rows, with the changes to them that are wished and not made yet: beside each value the new one.
+// Settings of a topic, a broker or all brokers as rows, with the changes to them that are wished and not made yet: an
+// edited value shows the new one after it.
 
 #include "models/base/snapshot_table_model.h"
 #include "models/client/kafka_types.h"
@@ -18,15 +19,15 @@ struct SettingRow {
     bool operator==(const SettingRow&) const = default;
 };
 
-/// Columns: name, now, new, source, meaning. StateRole: "off" (read-only), "changed", "set", "ok".
+/// Columns: name, now, source, meaning. StateRole: "off" (read-only), "changed", "set", "ok".
 class SettingTableModel : public SnapshotTableModel<SettingRow> {
     Q_OBJECT
 public:
-    enum ColumnIndex { NameColumn, NowColumn, NewColumn, SourceColumn, MeaningColumn };
+    enum ColumnIndex { NameColumn, NowColumn, SourceColumn, MeaningColumn };
     explicit SettingTableModel(QObject* parent = nullptr);
 
     /// Each resource keeps its edits until they are dropped or applied. Sorted by name, the settings that were set on
-    /// the resource come first, then those in `names`, and then the rest.
+    /// the resource come first, then those in `names`, then those that were set elsewhere, and then the defaults.
     void setResource(const client::ConfigResource& resource, const QStringList& names = {});
     [[nodiscard]] const client::ConfigResource& resource() const { return m_resource; }
     void setEntries(const QList<client::ConfigEntry>& entries);

@@ -192,7 +192,7 @@ class RemoteStoryTest : public QObject, tests::StoryHands {
     void compaction() {
         goTo(u"topic letters"_s, u"messages/letters"_s);
         showSettings();
-        EXPECT(u"its cleanup is shown"_s, sight.says(u"^Compaction is off\\.$"_s), 30'000);
+        EXPECT(u"its cleanup is shown"_s, sight.says(u"^Cleanup$"_s), 30'000);
         giveSetting(u"min.cleanable.dirty.ratio"_s, u"0.01"_s);
         applySettings(u"letters"_s);
         EXPECT(u"it is set"_s,

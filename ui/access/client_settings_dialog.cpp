@@ -24,8 +24,7 @@ void openClientSettings(const models::access::LoginListener& listener, const mod
     using models::access::ClientLibrary;
     const bool hasPassword = !job.password.isEmpty();
     const QString advice =
-        hasPassword ? ClientSettingsText::tr(
-                          "They contain the new password. Copy them now: Samsa does not store it or show it again.")
+        hasPassword ? ClientSettingsText::tr("Copy them now. Samsa will not show the new password again.")
         : user.credentials.isEmpty()
             ? ClientSettingsText::tr("Add the settings with which this user logs in. Samsa does not know them.")
             : ClientSettingsText::tr("Samsa does not store the user's password. Put it in place of %1.")
@@ -53,8 +52,7 @@ void openClientSettings(const models::access::LoginListener& listener, const mod
             listener.isKnown
                 ? ClientSettingsText::tr(
                       "No listener of this cluster accepts SCRAM logins, so these settings cannot work yet.")
-                : ClientSettingsText::tr("These are the servers of Samsa's own connection. If they do not accept SCRAM "
-                                         "logins, replace them with those of a listener that does."),
+                : ClientSettingsText::tr("If these servers do not accept SCRAM logins, use a listener that does."),
             dialog, theme::Face::Small, theme::Ink::Warn);
         warning->setWordWrap(true);
         dialog->body()->addWidget(warning);

@@ -29,11 +29,11 @@ SettingsEditor::SettingsEditor(models::changes::ChangeService* service, ChangeFl
     : QWidget(parent)
     , m_service(service)
     , m_flow(flow)
-    , m_model(new SettingTableModel(this)) {
-    auto* card = new widgets::Card(tr("All settings"), tr("Double-click a setting to edit it."), this);
-    m_search = new widgets::SearchField(tr("Filter settings"), card);
-    card->head()->addWidget(m_search);
-    m_table = new widgets::TableView(card);
+    , m_model(new SettingTableModel(this))
+    , m_card(new widgets::Card(tr("All settings"), {}, this)) {
+    m_search = new widgets::SearchField(tr("Filter settings"), m_card);
+    m_card->head()->addWidget(m_search);
+    m_table = new widgets::TableView(m_card);
     m_table->setSource(m_model);
     m_table->setAccessibleName(tr("Settings"));
     m_table->setCellStyle([](const QModelIndex& index) {
@@ -41,7 +41,7 @@ SettingsEditor::SettingsEditor(models::changes::ChangeService* service, ChangeFl
         const QString state = index.data(models::StateRole).toString();
         if (index.column() == SettingTableModel::NameColumn)
             look.face = theme::Face::Mono;
-        if (index.column() == SettingTableModel::NewColumn && state == u"changed")
+        if (index.column() == SettingTableModel::NowColumn && state == u"changed")
             look.pill = theme::Tone::Warn;
         if (index.column() == SettingTableModel::NowColumn && state == u"set")
             look.face = theme::Face::Strong;
@@ -60,11 +60,11 @@ SettingsEditor::SettingsEditor(models::changes::ChangeService* service, ChangeFl
             ->setEnabled(setting != nullptr && setting->changes);
     });
     connect(m_table, &widgets::TableView::rowActivated, this, [this](const QString& name) { edit(name); });
-    m_stack = new widgets::StateStack(m_table, card);
-    card->fill(m_stack);
+    m_stack = new widgets::StateStack(m_table, m_card);
+    m_card->fill(m_stack);
     auto* whole = new QVBoxLayout(this);
     whole->setContentsMargins({});
-    whole->addWidget(card);
+    whole->addWidget(m_card);
 
     // Each row is as high as its explanation, which depends on the column's width.
     auto* fitRows = new QTimer(this);
@@ -87,6 +87,14 @@ SettingsEditor::SettingsEditor(models::changes::ChangeService* service, ChangeFl
     connect(m_model, &SettingTableModel::pendingEditsChanged, this, &SettingsEditor::changed);
 }
 
+void SettingsEditor::addTool(QWidget* tool) {
+    m_card->head()->insertWidget(m_card->head()->indexOf(m_search), tool);
+}
+
+void SettingsEditor::setNote(const QString& note) {
+    m_card->setNote(note);
+}
+
 void SettingsEditor::fit() {
     const int room = width();
     // Names in full where there is room for them: the beginnings of many are the same.
@@ -105,8 +113,7 @@ void SettingsEditor::fit() {
         {{QStringLiteral("name"), name}, {QStringLiteral("source"), 130}, {QStringLiteral("meaning"), kMeaningAtLeast}},
         {QStringLiteral("source"), QStringLiteral("meaning")});
     m_table->setInitialWidths({{QStringLiteral("name"), name},
-                               {QStringLiteral("now"), room >= theme::scaled(this, kWide) ? 150 : 110},
-                               {QStringLiteral("new"), 110},
+                               {QStringLiteral("now"), room >= theme::scaled(this, kWide) ? 200 : 150},
                                {QStringLiteral("source"), 130}},
                               QStringLiteral("meaning"));
 }

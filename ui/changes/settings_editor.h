@@ -13,6 +13,7 @@ namespace models::changes {
 class ChangeService;
 }
 namespace ui::widgets {
+class Card;
 class SearchField;
 class StateStack;
 class TableView;
@@ -33,6 +34,10 @@ public:
     void setEntries(const QList<models::client::ConfigEntry>* entries, const models::Error* error = nullptr);
     /// The button under settings that could not be read; null = none.
     void setRefreshAction(QAction* again) { m_refreshAction = again; }
+    /// Puts `tool` before the filter.
+    void addTool(QWidget* tool);
+    /// Shows a sentence beside the title. An empty one removes it.
+    void setNote(const QString& note);
 
     [[nodiscard]] models::topics::SettingTableModel* model() const { return m_model; }
     [[nodiscard]] widgets::TableView* table() const { return m_table; }
@@ -58,6 +63,7 @@ private:
     models::changes::ChangeService* m_service;
     ChangeFlow* m_flow;
     models::topics::SettingTableModel* m_model;
+    widgets::Card* m_card;
     widgets::SearchField* m_search;
     widgets::TableView* m_table;
     widgets::StateStack* m_stack;

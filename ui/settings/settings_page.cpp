@@ -6,7 +6,6 @@
 #include "ui/changes/change_flow.h"
 #include "ui/changes/settings_editor.h"
 #include "ui/widgets/card.h"
-#include "ui/widgets/label.h"
 #include "ui/widgets/table_view.h"
 
 #include <QComboBox>
@@ -27,16 +26,11 @@ constexpr int kComparedMax = 8; ///< brokers whose settings are compared
 SettingsPage::SettingsPage(shell::PageContext& context, ClusterSession* session, models::changes::ChangeService* service, QWidget* parent)
     : Page(context, parent), m_session(session), m_flow(new changes::ChangeFlow(service, context, this)) {
     auto* page = widgets::pageLayout(this);
-    auto* row = new QHBoxLayout;
-    row->setSpacing(theme::kGap);
     m_scope = new QComboBox(this);
     m_scope->setAccessibleName(tr("Scope"));
-    m_scope->setMinimumWidth(180);
-    row->addWidget(m_scope);
-    m_note = (new widgets::PlainLabel({}, this, theme::Face::Small, theme::Ink::Secondary))->shrinkable();
-    row->addWidget(m_note, 1);
-    page->addLayout(row);
+    m_scope->setSizeAdjustPolicy(QComboBox::AdjustToContents);
     m_editor = new changes::SettingsEditor(service, m_flow, this);
+    m_editor->addTool(m_scope);
     page->addWidget(m_editor, 1);
     m_listState.attach(this, m_editor->table(), m_editor->search());
 
@@ -184,10 +178,7 @@ void SettingsPage::takeConfigs() {
             m_editor->setEntries(configs ? &configs->entries : nullptr, error);
         }
     }
-    m_note->setText(!m_place.name.isEmpty() ? tr("Values set on this broker override the values for all brokers.")
-                    : differing > 0 ? tr("%n setting(s) with different values per broker. Choose a broker to see them.",
-                                         nullptr, differing)
-                                    : tr("These values apply to every broker that has none of its own."));
+    m_editor->setNote(differing > 0 ? tr("Choose a broker to see the values that differ.") : QString());
     refresh();
 }
 
@@ -201,24 +192,15 @@ void SettingsPage::refresh() {
 shell::PageHeader SettingsPage::header() const {
     shell::PageHeader header;
     header.title = tr("Brokers");
-    int set = 0, readOnly = 0;
-    for (const auto& row : m_editor->model()->rows()) {
-        set += row.setHere ? 1 : 0;
-        readOnly += row.entry.readOnly ? 1 : 0;
-    }
-    if (m_editor->model()->rowCount() > 0) {
-        header.pills.append({tr("%n set here", nullptr, set)});
-        header.pills.append({tr("%n read-only", nullptr, readOnly)});
-    }
-    if (m_editor->pendingEditCount() > 0)
-        header.pills.append({tr("%n unapplied change(s)", nullptr, m_editor->pendingEditCount()), theme::Tone::Warn});
-    header.actions = {m_changeable, m_again, m_discard, m_apply};
     header.quiet = {m_changeable, m_again};
-    header.primary = m_apply;
+    header.actions = header.quiet;
+    if (const int edits = m_editor->pendingEditCount(); edits > 0) {
+        header.pills.append({tr("%n unapplied change(s)", nullptr, edits), theme::Tone::Warn});
+        header.actions << m_discard << m_apply;
+        header.primary = m_apply;
+    }
     return header;
 }
-
-QStringList SettingsPage::status() const { return {tr("%n setting(s)", nullptr, m_editor->model()->rowCount())}; }
 
 QWidget* SettingsPage::firstFocus() { return m_editor->table(); }
 

@@ -17,9 +17,6 @@ namespace ui::changes {
 class ChangeFlow;
 class SettingsEditor;
 } // namespace ui::changes
-namespace ui::widgets {
-class PlainLabel;
-}
 
 namespace ui::settings {
 
@@ -30,7 +27,6 @@ public:
 
     void open(const shell::Location& place) override;
     [[nodiscard]] shell::PageHeader header() const override;
-    [[nodiscard]] QStringList status() const override;
     [[nodiscard]] shell::Location location() const override { return m_listState.applyTo(m_place); }
     [[nodiscard]] QString tabTitle() const override { return tr("Broker settings"); }
     [[nodiscard]] QWidget* firstFocus() override;
@@ -47,7 +43,6 @@ private:
     models::session::ClusterSession* m_session;
     changes::ChangeFlow* m_flow;
     QComboBox* m_scope;
-    widgets::PlainLabel* m_note;
     changes::SettingsEditor* m_editor;
     shell::Action* m_discard = nullptr;
     shell::Action* m_apply = nullptr;

@@ -80,10 +80,7 @@ QWidget* TopicSettingsPage::makeCleanupCard() {
     card->setAccessibleName(tr("Cleanup"));
     auto* title = new QHBoxLayout;
     title->setContentsMargins(14, 9, 14, 9);
-    title->setSpacing(theme::kGap);
     title->addWidget(new widgets::PlainLabel(tr("Cleanup"), card, theme::Face::Strong));
-    title->addWidget(
-        new widgets::PlainLabel(tr("what Kafka keeps of this topic"), card, theme::Face::Small, theme::Ink::Secondary));
     title->addStretch(1);
     auto* left = new QVBoxLayout;
     left->addLayout(title);
@@ -96,19 +93,25 @@ QWidget* TopicSettingsPage::makeCleanupCard() {
     halves->addWidget(line);
     halves->addWidget(m_effect, 11);
 
-    m_footer = new widgets::PlainLabel({}, card);
+    m_foot = new QWidget(card);
+    m_footer = new widgets::PlainLabel({}, m_foot);
     m_footer->setWordWrap(true);
-    auto* foot = new QHBoxLayout;
-    foot->setContentsMargins(14, theme::kGap, theme::kGap, theme::kGap);
-    foot->setSpacing(theme::kGap);
-    foot->addWidget(m_footer, 1);
-    foot->addWidget(new widgets::Button(m_discard, theme::ButtonKind::Quiet, card));
-    foot->addWidget(new widgets::Button(m_apply, theme::ButtonKind::Primary, card));
+    auto* row = new QHBoxLayout;
+    row->setContentsMargins(14, theme::kGap, theme::kGap, theme::kGap);
+    row->setSpacing(theme::kGap);
+    row->addWidget(m_footer, 1);
+    row->addWidget(new widgets::Button(m_discard, theme::ButtonKind::Quiet, m_foot));
+    row->addWidget(new widgets::Button(m_apply, theme::ButtonKind::Primary, m_foot));
+    auto* foot = new QVBoxLayout(m_foot);
+    foot->setContentsMargins({});
+    foot->setSpacing(0);
+    foot->addWidget(widgets::hairline(m_foot));
+    foot->addLayout(row);
+    m_foot->hide();
     card->body()->setContentsMargins(1, 1, 1, 1);
     card->body()->setSpacing(0);
     card->body()->addLayout(halves);
-    card->body()->addWidget(widgets::hairline(card));
-    card->body()->addLayout(foot);
+    card->body()->addWidget(m_foot);
     return card;
 }
 
@@ -152,7 +155,7 @@ void TopicSettingsPage::showTopic() {
 
 void TopicSettingsPage::showEdits() {
     m_cleanup->setVisible(m_editor->model()->values(false).contains(u"cleanup.policy"_s));
-    m_buttons->setVisible(m_cleanup->isHidden() && m_editor->model()->rowCount() > 0);
+    m_buttons->setVisible(m_cleanup->isHidden() && m_editor->pendingEditCount() > 0);
     m_choices->refresh();
     m_effect->follow(place().view.value(u"compaction"_s) == u"1");
     showFooter();
@@ -164,11 +167,8 @@ void TopicSettingsPage::showFooter() {
     const bool isOn = CleanupSettings::of(m_editor->model()->values(false)).compact;
     const bool willBeOn = CleanupSettings::of(m_editor->model()->values(true)).compact;
     const QString problem = m_choices->problem();
-    m_footer->setText(!problem.isEmpty()  ? problem
-                      : willBeOn && !isOn ? tr("Compaction is off until you apply this.")
-                      : edits > 0         ? tr("Nothing changes until you apply this.")
-                      : isOn              ? tr("Compaction is on.")
-                                          : tr("Compaction is off."));
+    m_foot->setVisible(edits > 0 || !problem.isEmpty());
+    m_footer->setText(problem.isEmpty() && willBeOn && !isOn ? tr("Compaction is off until you apply this.") : problem);
     m_footer->setInk(problem.isEmpty() ? theme::Ink::Primary : theme::Ink::Bad);
     m_apply->setText(edits > 0 ? tr("Review %n change(s)…", nullptr, edits) : tr("Review changes…"));
     m_apply->setRefusal(topic() == nullptr  ? tr("The topic is not available")

@@ -42,6 +42,7 @@ private:
     CleanupEffect* m_effect;
     QWidget* m_buttons = nullptr; ///< They replace those of the cleanup card while it is hidden.
     QWidget* m_cleanup = nullptr;
+    QWidget* m_foot = nullptr; ///< It appears with the first edit.
     widgets::PlainLabel* m_footer = nullptr;
     widgets::StateStack* m_stack;
     shell::Action* m_discard = nullptr;

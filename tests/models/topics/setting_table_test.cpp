@@ -78,10 +78,9 @@ private slots:
         QVERIFY(!model.stageEdit(QStringLiteral("cleanup.policy"), QStringLiteral("compact"))); // read-only
         QVERIFY(!model.stageEdit(QStringLiteral("no.such"), QStringLiteral("1")));
         QCOMPARE(pendingEdits.size(), 1);
-        QCOMPARE(model.index(1, SettingTableModel::NowColumn).data().toString(), QStringLiteral("7 days"));
-        QCOMPARE(model.index(1, SettingTableModel::NewColumn).data().toString(), QStringLiteral("1 day"));
-        // Said once for all, and to who points at it: not in each row.
-        QVERIFY(model.index(0, SettingTableModel::NewColumn).data().toString().isEmpty());
+        QCOMPARE(model.index(1, SettingTableModel::NowColumn).data().toString(), QStringLiteral("7 days \u2192 1 day"));
+        QCOMPARE(model.index(0, SettingTableModel::NowColumn).data().toString(), QStringLiteral("delete"));
+        QCOMPARE(model.index(0, SettingTableModel::SourceColumn).data().toString(), QString());
         QVERIFY(model.index(0, SettingTableModel::NameColumn)
                     .data(Qt::ToolTipRole)
                     .toString()
@@ -119,6 +118,13 @@ private slots:
         model.setResource(kTopic);
         model.setEntries(entries);
         QVERIFY(model.pendingEdits().isEmpty());
+    }
+
+    void whatIsSetElsewhereComesBeforeTheDefaults() {
+        SettingTableModel model;
+        model.setResource(kBroker);
+        model.setEntries({entry("a", "1", ConfigSource::Default), entry("b", "1", ConfigSource::StaticBroker)});
+        QVERIFY(model.index(1, 0).data(SortRole).toString() < model.index(0, 0).data(SortRole).toString());
     }
 
     void secretsAreNotShown() {

@@ -223,10 +223,22 @@ private slots:
         m_isProduction = true;
         show(1'000'000, true, {}, "delete");
         QVERIFY(!hasRead());
-        QVERIFY2(said().contains(u"Messages are deleted after 7 days") && said().contains(u"Compaction is off"),
-                 qPrintable(said()));
+        QVERIFY2(said().contains(u"Messages are deleted after 7 days"), qPrintable(said()));
         enabled<QRadioButton>(u"Keep the latest for each key"_s)->click();
         QVERIFY(hasRead());
+        QVERIFY2(said().contains(u"Compaction is off until you apply this"), qPrintable(said()));
+    }
+
+    void theButtonsAppearWithTheFirstEdit() {
+        show(300'000'000'000);
+        const auto offersDiscard = [this] {
+            return std::ranges::any_of(m_page->findChildren<QAbstractButton*>(), [](const QAbstractButton* button) {
+                return button->isVisible() && button->text() == u"Discard";
+            });
+        };
+        QVERIFY(!offersDiscard());
+        QVERIFY(editor()->model()->stageEdit(u"other"_s, u"2"_s));
+        QVERIFY(offersDiscard());
     }
 
     void theChoicesWriteTheSettings() {
