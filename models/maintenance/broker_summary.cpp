@@ -17,8 +17,9 @@ constexpr double kUnevenSpread = 0.3;
 constexpr qint64 kTrifleLeaders = 2;
 constexpr qint64 kTrifleBytes = 1'000'000'000;
 
+/// `why` is a clause that can follow "because".
 SummaryFigure unknownFigure(const QString& title, const QString& why) {
-    return {title, Text::tr("Unknown"), why, CellState::Quiet};
+    return {title, Text::tr("Unknown"), {}, CellState::Quiet, explanation(Certainty::unknown(why))};
 }
 
 bool hasCurrentMetadata(const BrokerReport& report, const session::BrokersSnapshot* seen) {
@@ -44,7 +45,7 @@ SummaryFigure controllerFigure(const BrokerReport& report, const session::Broker
         leader < 0 && found != members.cend())
         leader = found->id;
     if (leader < 0)
-        return unknownFigure(title, Text::tr("not reported to this login"));
+        return unknownFigure(title, Text::tr("it is not reported to this login"));
     const auto voters = static_cast<int>(std::ranges::count(members, true, &client::QuorumMember::voter));
     return {title, (report.brokers.contains(leader) ? Text::tr("Broker %1") : Text::tr("Node %1")).arg(leader),
             voters > 0 ? Text::tr("in a quorum of %n voter(s)", nullptr, voters) : QString()};
@@ -85,8 +86,6 @@ SummaryFigure loadFigure(const BrokerReport& report, const session::BrokersSnaps
     for (const auto& broker : report.brokers)
         leaders.append(broker.leaders);
     const auto [fewest, most] = std::ranges::minmax(leaders);
-    if (leaders.size() == 1)
-        return {title, format::count(most), Text::tr("partitions on the only broker")};
     if (isUneven(leaders, kTrifleLeaders))
         return {title, Text::tr("Uneven"),
                 Text::tr("%1 to %2 leaders per broker").arg(format::count(fewest), format::count(most)),
@@ -98,8 +97,8 @@ SummaryFigure loadFigure(const BrokerReport& report, const session::BrokersSnaps
                     .arg(format::bytes(std::ranges::min(sizes)), format::bytes(std::ranges::max(sizes))),
                 CellState::Warning};
     if (sizes.size() < leaders.size())
-        return unknownFigure(title, Text::tr("leaders are even, but sizes are missing"));
-    return {title, Text::tr("Even"), Text::tr("by leaders and by size")};
+        return unknownFigure(title, Text::tr("some brokers do not report their sizes"));
+    return {title, Text::tr("Even")};
 }
 
 SummaryFigure diskFigure(const BrokerReport& report) {
@@ -125,28 +124,24 @@ SummaryFigure diskFigure(const BrokerReport& report) {
     if (fullest < 0)
         return unknownFigure(title, Text::tr("no broker reports its disks"));
     const auto state = fullest >= kFullDiskShare ? CellState::Warning : CellState::Normal;
-    if (isComplete)
-        return {title, format::percent(fullest), where, state};
-    return {title, qualifiedShort(format::percent(fullest), Certainty::atLeast({})),
-            Text::tr("%1; some disks are unknown").arg(where), state};
+    const auto certainty = isComplete ? Certainty() : Certainty::atLeast(Text::tr("some disks are unknown"));
+    return {title, format::percent(fullest), where, state, explanation(certainty)};
 }
 
-SummaryFigure settingsFigure(const SettingDifferences& differences) {
+/// There is none if all brokers were compared and agree.
+std::optional<SummaryFigure> settingsFigure(const SettingDifferences& differences) {
     const QString title = Text::tr("Settings that differ");
-    const QString count = format::count(differences.settings.size());
-    const auto unread = static_cast<int>(differences.unread.size());
     if (differences.compared.isEmpty())
         return unknownFigure(title, Text::tr("the settings could not be read"));
-    if (unread > 0) {
-        const QString why = Text::tr("%n broker(s) could not be read", nullptr, unread);
-        return differences.settings.isEmpty()
-                   ? unknownFigure(title, why)
-                   : SummaryFigure{title, qualifiedShort(count, Certainty::atLeast({})), why};
-    }
+    const auto unread = static_cast<int>(differences.unread.size());
+    const auto certainty =
+        unread > 0 ? Certainty::atLeast(Text::tr("%n broker(s) could not be read", nullptr, unread)) : Certainty();
     if (differences.settings.isEmpty())
-        return {title, Text::tr("None", "no settings differ"), Text::tr("secrets are not compared")};
+        return unread > 0 ? std::optional(unknownFigure(title, certainty.reason)) : std::nullopt;
     const QString first = differences.settings.firstKey();
-    return {title, count, differences.settings.size() == 1 ? first : Text::tr("such as %1").arg(first)};
+    return SummaryFigure{title, format::count(differences.settings.size()),
+                         differences.settings.size() == 1 ? first : Text::tr("such as %1").arg(first),
+                         CellState::Normal, explanation(certainty)};
 }
 
 /// The headline, and which brokers are not up.
@@ -239,8 +234,13 @@ Summary summarizeBrokers(const BrokerReport& report, const SettingDifferences& s
         return {Text::tr("The cluster lists no brokers"), {}, CellState::Warning};
     Summary summary = availabilityOf(report, seen);
     addReplicaSentences(summary, report, seen);
-    summary.figures = {controllerFigure(report, seen), loadFigure(report, seen), diskFigure(report),
-                       settingsFigure(settings)};
+    if (report.brokers.size() == 1) { // There is nothing to compare it with.
+        summary.figures = {controllerFigure(report, seen), diskFigure(report)};
+        return summary;
+    }
+    summary.figures = {controllerFigure(report, seen), loadFigure(report, seen), diskFigure(report)};
+    if (const auto differing = settingsFigure(settings))
+        summary.figures.append(*differing);
     return summary;
 }
 

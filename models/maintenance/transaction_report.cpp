@@ -1,5 +1,6 @@
 #include "models/maintenance/transaction_report.h"
 
+#include "models/base/certainty.h"
 #include "models/maintenance/cells.h"
 #include "models/maintenance/text.h"
 #include "models/wire/maintenance_client.h"
@@ -84,6 +85,32 @@ TransactionReport reportTransactions(wire::MaintenanceClient& cluster, const cli
     if (!report.missing)
         report.missing = again.missing;
     return report;
+}
+
+Summary summarizeTransactions(const TransactionReport& report, bool mayBeHidden) {
+    const qint64 hanging = std::ranges::count(report.strays, true, &StrayTransaction::hanging);
+    const qint64 open = std::ranges::count_if(report.transactions, &client::Transaction::isOpen);
+    Summary summary;
+    if (report.missing)
+        summary.doubt = explanation(Certainty::atLeast(report.missing->why));
+    else if (mayBeHidden)
+        summary.doubt = explanation(Certainty::atLeast(Text::tr("some topics may be hidden from this login")));
+    if (hanging > 0) {
+        summary.headline = hanging == 1 ? Text::tr("A transaction is hanging")
+                                        : Text::tr("%1 transactions are hanging").arg(format::count(hanging));
+        summary.sentences = {Text::tr("A hanging transaction blocks read_committed consumers until you abort it.")};
+        summary.state = CellState::Error;
+    } else if (!report.strays.isEmpty()) {
+        summary.headline = Text::tr("A transaction may be hanging");
+        summary.state = CellState::Warning;
+    } else if (open > 0) {
+        summary.headline = open == 1 ? Text::tr("One transaction is open")
+                                     : Text::tr("%1 transactions are open").arg(format::count(open));
+    } else {
+        summary.headline =
+            summary.doubt.isEmpty() ? Text::tr("No transaction is open") : Text::tr("No open transaction was found");
+    }
+    return summary;
 }
 
 QString transactionKey(const client::Transaction& transaction) {

@@ -3,6 +3,7 @@
 // nothing ever ends it, and read_committed consumers cannot get past it.
 
 #include "models/base/plain_table.h"
+#include "models/base/summary.h"
 #include "models/client/admin_types.h"
 
 #include <QSet>
@@ -32,6 +33,9 @@ TransactionReport reportTransactions(wire::MaintenanceClient& cluster, const cli
 /// A live transaction cannot have written its last message before `expiredMs`. Pure.
 QList<StrayTransaction> findStrays(const QList<client::PartitionProducer>& producers,
                                    const client::Gathered<client::Transaction>& known, qint64 expiredMs);
+
+/// What the Transactions page leads with. `mayBeHidden` says that the login may not see every transaction.
+Summary summarizeTransactions(const TransactionReport& report, bool mayBeHidden);
 
 /// Row keys. The next transaction of the same producer has another one.
 QString transactionKey(const client::Transaction& transaction);

@@ -130,6 +130,7 @@ private slots:
             UNTIL(m_raw->initTransactions(u"payer"_s));
             UNTIL(m_raw->produce(u"payments"_s, m_nowMs - 7'200'000, 10, true)); // without telling the coordinator
             user.open(u"Consumers"_s, u"Transactions"_s);
+            user.read(u"^A transaction is hanging"_s);
             user.row("Open transactions", uR"(\|hanging\|.*payments 0)"_s);
             done();
             const QString producer = user.row("Producers", u"payments"_s)[0];
@@ -137,7 +138,7 @@ private slots:
             agrees(find, uR"(^payments\s+0\s+%1\s)"_s.arg(producer));
             user.choose("Open transactions", u"hanging"_s, {u"Abort transaction"_s});
             user.confirm(u"payments"_s);
-            UNTIL(user.rows("Open transactions").isEmpty());
+            user.read(u"^No transaction is open"_s);
             done();
             agrees(find, uR"(Duration\(min\)\s*\z)"_s);
         });
@@ -216,10 +217,10 @@ private slots:
                 user.read(says);
                 picture(page);
             };
-            visit(u"brokers"_s, u"(?s)3 of 3 up.*limited access"_s);
+            visit(u"brokers"_s, uR"((?s)\A(?=.*All 3 brokers are up)(?=.*limited access))"_s);
             user.row("Log directories", u"the login needs Describe"_s);
             visit(u"quotas"_s, u"(?i)not allowed|permission"_s);
-            visit(u"transactions"_s, u"(?s)0 open.*(limited access|authoriz)"_s);
+            visit(u"transactions"_s, u"^No open transaction was found"_s);
             visit(u"groups"_s, u"limited access"_s);
         });
     }

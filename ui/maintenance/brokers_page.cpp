@@ -222,8 +222,12 @@ QWidget* BrokersPage::makeDetails() {
 void BrokersPage::showTab(int tab) {
     m_tabs->setCurrent(tab);
     m_details->setCurrentIndex(tab);
+    showTabButtons();
+}
+
+void BrokersPage::showTabButtons() {
     for (const auto& [button, table] : std::as_const(m_tabButtons))
-        button->setVisible(table == m_details->currentWidget());
+        button->setVisible(table == m_details->currentWidget() && button->action()->isEnabled());
 }
 
 void BrokersPage::open(const shell::Location& place) {
@@ -292,6 +296,7 @@ void BrokersPage::updateActions() {
     allow(m_throttle, report.moves && !report.moves->isEmpty(), tr("No partitions are moving between brokers"));
     allow(m_unthrottle, throttle().has_value(), tr("No throttle is set"));
     allow(m_cancelSelected, !m_moves->selectedKeys().isEmpty(), tr("Select a move first"));
+    showTabButtons();
 }
 
 void BrokersPage::movePartitions() {
@@ -326,6 +331,8 @@ shell::PageHeader BrokersPage::header() const {
     shell::PageHeader header{tr("Brokers")};
     header.actions = {m_unregister, m_elect, m_move};
     header.quiet = {m_unregister};
+    if (!m_elect->isEnabled())
+        header.quiet.append(m_elect);
     if (!hasContent())
         return header;
     header.primary = m_move;
@@ -336,13 +343,10 @@ shell::PageHeader BrokersPage::header() const {
     }
     const auto& brokers = m_content.report.brokers;
     const auto seen = cluster()->brokers();
-    int up = 0;
     int failing = 0;
     shell::Location firstFailing;
     for (const auto& broker : brokers) {
-        const auto state = stateOf(broker, seen.data.get());
-        up += state == models::session::BrokerState::Up ? 1 : 0;
-        if (!isFailing(state))
+        if (!isFailing(stateOf(broker, seen.data.get())))
             continue;
         ++failing;
         if (firstFailing.isEmpty())
@@ -350,12 +354,8 @@ shell::PageHeader BrokersPage::header() const {
     }
     if (seen && !seen->certainty.isExact())
         return header;
-    const QString count = tr("%1 of %2 up").arg(up).arg(brokers.size());
-    header.pills.append(
-        {up + failing < brokers.size() ? models::qualified(count, models::Certainty::atLeast({})) : count,
-         failing > 0 ? Tone::Bad : Tone::Neutral,
-         {},
-         firstFailing});
+    if (failing > 0)
+        header.pills.append({tr("%L1 unavailable").arg(failing), Tone::Bad, {}, firstFailing});
     if (const auto moving = static_cast<int>(m_content.progress.table.rows.size()); moving > 0)
         header.pills.append({tr("%Ln partition(s) moving", nullptr, moving), Tone::Info, {}, tabLocation(u"moves"_s)});
     else if (throttle())

@@ -13,8 +13,9 @@ namespace ui::changes {
 class SummaryCard;
 }
 namespace ui::widgets {
+class Button;
 class SegmentedChoice;
-}
+} // namespace ui::widgets
 
 namespace ui::maintenance {
 
@@ -41,6 +42,8 @@ private:
     void showQuorum();
     void showSettings();
     void showTab(int tab);
+    /// Shows the buttons of the open table that can be used now.
+    void showTabButtons();
     void showAnswer(const models::operations::Answer& answer) override;
     void updateActions() override;
     void movePartitions();
@@ -62,7 +65,7 @@ private:
     widgets::PlainTableView* m_moves = nullptr;
     widgets::SegmentedChoice* m_tabs = nullptr;
     QStackedWidget* m_details = nullptr;
-    QList<std::pair<QWidget*, QWidget*>> m_tabButtons; ///< each with the table it belongs to
+    QList<std::pair<widgets::Button*, QWidget*>> m_tabButtons; ///< each with the table it belongs to
     shell::Action* m_move = nullptr;
     shell::Action* m_assign = nullptr;
     shell::Action* m_reassign = nullptr;

@@ -70,6 +70,7 @@ void QuotasPage::makeCheck() {
         m_effective->verticalHeader()->defaultSectionSize() * static_cast<int>(none.rows.size()) + 4);
     card->body()->addWidget(m_effective);
     cards()->addWidget(card);
+    m_checkCard = card;
 }
 
 void QuotasPage::check() {
@@ -86,6 +87,7 @@ void QuotasPage::setContent(const QList<models::client::Quota>& quotas) {
         m_quotas = quotas;
         m_table->setRows(quotaTable(quotas));
         m_table->setEmptyText(quotas.isEmpty() ? tr("No quotas are set.") : tr("No quota matches the filter."));
+        m_checkCard->setVisible(!quotas.isEmpty());
         check();
     }
     contentArrived();
@@ -123,10 +125,10 @@ shell::PageHeader QuotasPage::header() const {
     header.tools = m_search;
     header.actions = {m_remove, m_edit, m_add};
     header.quiet = {m_remove};
-    if (hasContent()) {
+    if (m_quotas.isEmpty())
+        header.quiet.append(m_edit);
+    if (hasContent())
         header.primary = m_add;
-        header.pills.append({tr("%Ln quota(s)", nullptr, static_cast<int>(m_quotas.size()))});
-    }
     return header;
 }
 

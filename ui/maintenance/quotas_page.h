@@ -8,8 +8,9 @@
 class QLineEdit;
 
 namespace ui::widgets {
+class Card;
 class SearchField;
-}
+} // namespace ui::widgets
 
 namespace ui::maintenance {
 
@@ -37,6 +38,7 @@ private:
     QList<models::client::Quota> m_quotas;
     widgets::SearchField* m_search;
     widgets::PlainTableView* m_table;
+    widgets::Card* m_checkCard = nullptr;
     widgets::PlainTableView* m_effective = nullptr;
     QLineEdit* m_user = nullptr;
     QLineEdit* m_client = nullptr;

@@ -3,7 +3,8 @@
 #include "models/maintenance/abort_hanging_transaction.h"
 #include "models/maintenance/abort_transaction.h"
 #include "models/session/cluster_session.h"
-#include "ui/shell/error_text.h"
+#include "ui/changes/summary_card.h"
+#include "ui/widgets/button.h"
 #include "ui/widgets/card.h"
 #include "ui/widgets/fields.h"
 #include "ui/widgets/row_links.h"
@@ -19,26 +20,30 @@ using namespace models::maintenance;
 TransactionsPage::TransactionsPage(shell::PageContext& context, models::session::ClusterSession* session,
                                    models::changes::ChangeService* changes, QWidget* parent)
     : PolledPage(u"transactions"_s, listTransactions, {}, context, session, changes, parent)
-    , m_search(new widgets::SearchField(tr("ID or topic"), this)) {
+    , m_search(new widgets::SearchField(tr("ID or topic"), this))
+    , m_summary(new ui::changes::SummaryCard(tr("Summary"), this))
+    , m_openCard(new widgets::Card(tr("Open transactions"), {}, this)) {
     m_abort = addChange(u"abort"_s, tr("Abort transaction"),
                         tr("Discard its messages, so that read_committed consumers can continue"),
                         shell::Safety::Destructive, [this] {
                             if (const auto change = abortOfSelected())
                                 flow()->start(*change);
                         });
-    const auto add = [this](const QString& title, const QString& note, const models::PlainTable& table) {
-        auto* card = new widgets::Card(title, note, this);
-        auto* view = new widgets::PlainTableView(
-            title, table, {{u"id"_s, 160}, {u"state"_s, 136}, {u"partitions"_s, 170}}, u"partitions"_s, card);
+    cards()->addWidget(m_summary);
+    m_openCard->head()->addWidget((new widgets::Button(m_abort, theme::ButtonKind::Normal, m_openCard))->small());
+    const auto add = [this](widgets::Card* card, const models::PlainTable& table) {
+        auto* view = new widgets::PlainTableView(card->accessibleName(), table,
+                                                 {{u"id"_s, 160}, {u"state"_s, 136}, {u"partitions"_s, 170}},
+                                                 u"partitions"_s, card);
         view->setNarrow({{u"id"_s, 140}, {u"state"_s, 136}, {u"partitions"_s, 170}},
                         {u"timeout"_s, u"epoch"_s, u"producer"_s});
-        card->body()->addWidget(view, 1);
+        card->fill(view);
         cards()->addWidget(card, 1);
         return view;
     };
-    m_transactions = add(tr("Open transactions"), tr("read_committed consumers wait for them"), m_content.transactions);
-    m_producers =
-        add(tr("Producers"), tr("idempotent and transactional ones, until their IDs expire"), m_content.producers);
+    m_transactions = add(m_openCard, m_content.transactions);
+    m_transactions->setEmptyText(tr("Nothing matches the filter."));
+    m_producers = add(new widgets::Card(tr("Producers"), {}, this), m_content.producers);
     m_transactions->sortByColumn(2, Qt::DescendingOrder); // oldest first
     watch(m_transactions, {m_abort});
     m_search->setAccessibleName(tr("Filter by ID or topic"));
@@ -85,20 +90,20 @@ void TransactionsPage::showAnswer(const models::operations::Answer& answer) {
 
 void TransactionsPage::setContent(const Content& content) {
     m_content = content;
-    const auto fill = [&](widgets::PlainTableView* view, const models::PlainTable& table, const QString& none) {
-        view->setRows(table);
-        view->setEmptyText(!table.rows.isEmpty()    ? tr("Nothing matches the filter.")
-                           : content.report.missing ? tr("None found, but the list is incomplete.")
-                                                    : none);
-    };
-    fill(m_transactions, content.transactions, tr("No transaction is open."));
+    m_summary->setSummary(summarizeTransactions(content.report, cluster()->hasLimitedAccess()));
+    m_transactions->setRows(content.transactions);
+    m_openCard->setVisible(!content.transactions.rows.isEmpty());
     auto producers = content.producers;
     const auto groups = cluster()->groups();
     const auto folds = models::applications::foldProducers(
         content.report, groups ? *groups : models::session::GroupsSnapshot(), producers);
     if (std::exchange(m_folds, folds) != folds)
         filterProducers();
-    fill(m_producers, producers, tr("No idempotent or transactional producer has written recently."));
+    m_producers->setRows(producers);
+    m_producers->setEmptyText(!producers.rows.isEmpty() ? tr("Nothing matches the filter.")
+                              : content.report.missing
+                                  ? tr("None found, but the list is incomplete.")
+                                  : tr("No idempotent or transactional producer has written recently."));
     contentArrived();
 }
 
@@ -122,27 +127,13 @@ void TransactionsPage::updateActions() {
 shell::PageHeader TransactionsPage::header() const {
     shell::PageHeader header{tr("Transactions")};
     header.tools = m_search;
-    header.actions = {context().actions().find(u"transactions.again"_s), m_abort};
-    if (!hasContent())
-        return header;
-    const auto& report = m_content.report;
-    header.pills.append({tr("%L1 open").arg(m_content.transactions.rows.size())});
-    if (const auto first = std::ranges::find(report.strays, true, &StrayTransaction::hanging);
-        first != report.strays.end())
-        header.pills.append(
-            {tr("%L1 hanging").arg(std::ranges::count(report.strays, true, &StrayTransaction::hanging)),
-             theme::Tone::Bad,
-             tr("No coordinator will end them. Abort them to unblock consumers."),
-             {location().cluster, location().kind, {}, {{u"selected"_s, transactionKey(first->producer)}}}});
-    if (report.missing)
-        header.pills.append({tr("incomplete"), theme::Tone::Warn, shell::whatFailed(*report.missing)});
+    header.quiet = {context().actions().find(u"transactions.again"_s)};
+    header.actions = header.quiet;
     return header;
 }
 
-QStringList TransactionsPage::status() const {
-    if (m_content.report.missing)
-        return {shell::whatFailed(*m_content.report.missing)};
-    return {};
+QWidget* TransactionsPage::firstFocus() {
+    return m_openCard->isHidden() ? m_producers : m_transactions;
 }
 
 } // namespace ui::maintenance

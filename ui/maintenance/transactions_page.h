@@ -6,9 +6,13 @@
 #include "ui/changes/list_state.h"
 #include "ui/changes/polled_page.h"
 
-namespace ui::widgets {
-class SearchField;
+namespace ui::changes {
+class SummaryCard;
 }
+namespace ui::widgets {
+class Card;
+class SearchField;
+} // namespace ui::widgets
 
 namespace ui::maintenance {
 
@@ -21,11 +25,10 @@ public:
 
     void setContent(const Content& content);
     [[nodiscard]] shell::PageHeader header() const override;
-    [[nodiscard]] QStringList status() const override;
     void open(const shell::Location& place) override;
     [[nodiscard]] shell::Location location() const override { return m_listState.applyTo(PolledPage::location()); }
     [[nodiscard]] QString tabTitle() const override { return tr("Transactions"); }
-    [[nodiscard]] QWidget* firstFocus() override { return m_transactions; }
+    [[nodiscard]] QWidget* firstFocus() override;
 
 private:
     void showAnswer(const models::operations::Answer& answer) override;
@@ -37,6 +40,8 @@ private:
     models::applications::Folds m_folds;
     QSet<QString> m_unfolded; ///< The IDs of applications.
     widgets::SearchField* m_search;
+    changes::SummaryCard* m_summary;
+    widgets::Card* m_openCard; ///< It is hidden while no transaction is open.
     widgets::PlainTableView* m_transactions;
     widgets::PlainTableView* m_producers;
     shell::Action* m_abort;

@@ -42,7 +42,7 @@ private slots:
         const auto summary = summarizeBrokers(healthy(), {{}, {1, 2, 3}, {}}, nullptr);
         QCOMPARE(summary.headline, u"All 3 brokers are up"_s);
         QCOMPARE(summary.state, CellState::Normal);
-        QCOMPARE(values(summary), u"Broker 2|Even|%1|None"_s.arg(format::percent(0.43)));
+        QCOMPARE(values(summary), u"Broker 2|Even|%1"_s.arg(format::percent(0.43)));
     }
 
     void unevenLeadersOrSizesAreNamed() {
@@ -64,8 +64,9 @@ private slots:
         const auto summary = summarizeBrokers(report, {{}, {1, 2}, {3}}, nullptr);
         QCOMPARE(summary.sentences, QStringList{u"Broker 3 is not responding."_s});
         QCOMPARE(summary.state, CellState::Error);
-        QCOMPARE(values(summary),
-                 u"Unknown|Unknown|%1|Unknown"_s.arg(qualifiedShort(format::percent(0.42), Certainty::atLeast({}))));
+        QCOMPARE(values(summary), u"Unknown|Unknown|%1|Unknown"_s.arg(format::percent(0.42)));
+        for (const auto& figure : summary.figures)
+            QVERIFY2(!figure.doubt.isEmpty(), qPrintable(figure.title));
 
         session::BrokersSnapshot seen;
         seen.quorum.state = session::QuorumState::Lost;
@@ -103,8 +104,9 @@ private slots:
         QCOMPARE(differences.settings.first().value(u"no limit"_s), (QList{1, 3}));
         QCOMPARE(differences.unread, QList{4});
         QCOMPARE(settingDifferenceTable(differences).rows.size(), 2);
-        QCOMPARE(summarizeBrokers(healthy(), differences, nullptr).figures[Settings].value,
-                 qualifiedShort(u"1"_s, Certainty::atLeast({})));
+        const auto figure = summarizeBrokers(healthy(), differences, nullptr).figures.at(Settings);
+        QCOMPARE(figure.value, u"1"_s);
+        QVERIFY2(figure.doubt.contains(u"could not be read"), qPrintable(figure.doubt));
     }
 };
 

@@ -60,6 +60,19 @@ private slots:
         QVERIFY(findStrays({producer}, {}, 2000).at(0).hanging);
         QVERIFY(!findStrays({producer}, {{}, Error()}, 2000).at(0).hanging); // a coordinator did not answer
     }
+    void transactionsAreNeverDeniedWithoutAFullAnswer() {
+        TransactionReport report;
+        QCOMPARE(summarizeTransactions(report, false), Summary{u"No transaction is open"_s});
+        QCOMPARE(summarizeTransactions(report, true).headline, u"No open transaction was found"_s);
+        report.missing = Error{ErrorCode::Unreachable, {}, u"a coordinator is offline"_s};
+        QVERIFY(summarizeTransactions(report, false).doubt.contains(u"a coordinator is offline"));
+        report.transactions = {{u"t"_s, u"Ongoing"_s, 1, 7, 0, 900, 60'000, {m_partition}}};
+        QCOMPARE(summarizeTransactions(report, false).headline, u"One transaction is open"_s);
+        report.strays.append(StrayTransaction());
+        QCOMPARE(summarizeTransactions(report, false).state, CellState::Warning);
+        report.strays.first().hanging = true;
+        QCOMPARE(summarizeTransactions(report, false).headline, u"A transaction is hanging"_s);
+    }
     void progressIsUnknownWithoutAnAnswer() {
         BrokerReport report;
         report.moves = client::OngoingMoves{{m_partition, {{1}, {2}}}};

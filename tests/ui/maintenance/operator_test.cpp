@@ -142,7 +142,7 @@ private slots:
         EVENTUALLY(m_rig->row("Moves", topic + u".*MB.*copying"_s) >= 0);
         QVERIFY(m_rig->trigger("cancel") && m_rig->confirm());
         EVENTUALLY(stateOf(topic).replicas == before);
-        EVENTUALLY(m_rig->page->header().pills.value(1).text == u"throttle still set");
+        EVENTUALLY(m_rig->page->header().pills.value(0).text == u"throttle still set");
         QCOMPARE(m_rig->applied.last().undo.as<MovePartitions>()->throttle, 1000);
         QVERIFY(undo(m_rig->applied.last()));
         EVENTUALLY(m_rig->trigger("throttle"));
