@@ -24,7 +24,7 @@ PlainTable applicationTable(const QList<Application>& applications, const sessio
                       {u"state"_s, Text::tr("Group state")},
                       {u"lag"_s, Text::tr("Lag"), true},
                       {u"inputs"_s, Text::tr("Reads")},
-                      {u"outputs"_s, Text::tr("Writes"), false, Text::tr("Known only for exactly-once applications")},
+                      {u"outputs"_s, Text::tr("Writes")},
                       {u"internalTopics"_s, Text::tr("Internal topics"), true},
                       {u"transactionalIds"_s, Text::tr("Transactional IDs"), true}}};
     QHash<QString, const session::Group*> byId;
@@ -57,12 +57,16 @@ PlainTable topicTable(const Application& application, const session::TopicsSnaps
                       {u"messages"_s, Text::tr("Messages"), true}}};
     const auto add = [&](const QString& name, const QString& code, const QString& role, const QString& doubt = {}) {
         if (const auto* topic = topics.find(name))
-            table.rows.append({code + u' ' + name,
-                               {{name},
-                                {.text = role, .json = code},
-                                doubt.isEmpty() ? PlainCell{.text = {}, .json = QJsonValue()} : PlainCell{doubt},
-                                countCell(topic->partitions.isEmpty() ? -1 : topic->partitions.size()),
-                                operations::figureCell({topic->messages, topic->messageCertainty})}});
+            table.rows.append(
+                {code + u' ' + name,
+                 {{.text = name,
+                   .doubt = doubt.isEmpty()
+                                ? QString()
+                                : Text::tr("It may not belong to this application, because %1.").arg(doubt)},
+                  {.text = role, .json = code},
+                  doubt.isEmpty() ? PlainCell{.text = {}, .json = QJsonValue()} : PlainCell{doubt},
+                  countCell(topic->partitions.isEmpty() ? -1 : topic->partitions.size()),
+                  operations::figureCell({topic->messages, topic->messageCertainty})}});
     };
     for (const auto& name : application.inputs)
         add(name, u"input"_s, Text::tr("input"));

@@ -8,9 +8,11 @@
 #include "models/wire/admin_client.h"
 #include "ui/changes/change_form.h"
 #include "ui/widgets/card.h"
+#include "ui/widgets/doubt.h"
 #include "ui/widgets/fields.h"
 #include "ui/widgets/label.h"
 #include "ui/widgets/row_links.h"
+#include "ui/widgets/state_view.h"
 
 #include <QCheckBox>
 
@@ -26,6 +28,31 @@ models::Result<models::operations::Answer> queryEvidence(const models::operation
                                                          models::operations::Context& context) {
     auto* admin = TRY(context.backend<models::wire::AdminClient>());
     return models::operations::Answer{.sections = {}, .detail = models::applications::readProducerEvidence(*admin)};
+}
+
+/// The table of the commands has more columns than the page needs. The menu of columns still offers them.
+models::PlainTable withHiddenColumns(models::PlainTable table, const QStringList& ids) {
+    for (auto& column : table.columns)
+        column.shownAtFirst = !ids.contains(column.id);
+    return table;
+}
+
+int columnOf(const models::PlainTable& table, const QString& id) {
+    return static_cast<int>(std::ranges::find(table.columns, id, &models::Column::id) - table.columns.begin());
+}
+
+/// The table of the commands, with an underline instead of a sign where a lag is in doubt.
+models::PlainTable listOf(const QList<Application>& applications, const models::session::GroupsSnapshot& groups) {
+    auto table = models::applications::applicationTable(applications, groups);
+    const int lagColumn = columnOf(table, u"lag"_s);
+    for (qsizetype row = 0; row < applications.size(); ++row) {
+        const QString& id = applications[row].group;
+        if (const auto* group = id.isEmpty() ? nullptr : groups.find(id)) {
+            const models::Figure lag = group->lagFigure();
+            table.rows[row].cells[lagColumn] = models::doubtedCell(lag, models::format::count(lag.value));
+        }
+    }
+    return table;
 }
 
 } // namespace
@@ -51,17 +78,23 @@ ApplicationsPage::ApplicationsPage(shell::PageContext& context, models::session:
                   });
 
     auto* card = new widgets::Card(this);
+    const auto columns =
+        withHiddenColumns(models::applications::applicationTable({}, {}), {u"internalTopics"_s, u"transactionalIds"_s});
     m_list = new widgets::PlainTableView(
-        tr("Applications"), models::applications::applicationTable({}, {}),
+        tr("Applications"), columns,
         {{u"application"_s, 170}, {u"kind"_s, 120}, {u"state"_s, 120}, {u"lag"_s, 80}, {u"inputs"_s, 130}}, u"inputs"_s,
         card);
-    card->fill(m_list);
+    m_list->setEmptyText(tr("No application matches the filter."));
+    widgets::doubtColumn(m_list, columnOf(columns, u"outputs"_s), models::applications::limitsNote());
+    m_listStack = new widgets::StateStack(m_list, card);
+    card->fill(m_listStack);
     cards()->addWidget(card, 1);
     m_topicCard = new widgets::Card(tr("Topics"), {}, this);
-    m_topics =
-        new widgets::PlainTableView(tr("Topics of the application"), models::applications::topicTable({}, {}),
-                                    {{u"topic"_s, 260}, {u"role"_s, 120}, {u"doubt"_s, 200}}, u"doubt"_s, m_topicCard);
-    m_topicCard->body()->addWidget(m_topics, 1);
+    m_topics = new widgets::PlainTableView(tr("Topics of the application"),
+                                           withHiddenColumns(models::applications::topicTable({}, {}), {u"doubt"_s}),
+                                           {{u"topic"_s, 260}, {u"role"_s, 120}}, u"topic"_s, m_topicCard);
+    m_topics->setEmptyText(tr("No topic of this application is known."));
+    m_topicCard->fill(m_topics);
     m_topicCard->hide();
     cards()->addWidget(m_topicCard, 1);
     m_search->hide(); // The header shows it.
@@ -109,20 +142,28 @@ void ApplicationsPage::findApplications() {
         this,
         [topics, groups, evidence = *m_evidence] {
             const auto found = models::applications::findApplications(*topics, *groups, evidence);
-            return std::pair(found, models::applications::applicationTable(found, *groups));
+            return std::pair(found, listOf(found, *groups));
         },
         [this](const std::pair<QList<Application>, models::PlainTable>& found) {
             m_applications = found.first;
-            m_list->setRows(found.second);
-            m_list->setEmptyText(!m_applications.isEmpty()  ? tr("No application matches the filter.")
-                                 : completeness().isExact() ? tr("No Kafka Streams or Flink application was found.")
-                                                            : tr("None found, but the list is incomplete."));
-            if (!hasContent() && !location().view.contains(u"selected"_s) && !m_applications.isEmpty())
-                m_list->selectKey(m_applications.first().id);
-            showSelected();
-            contentArrived();
+            showApplications(found.second);
         },
         models::task::Lane::Ordered);
+}
+
+void ApplicationsPage::showApplications(const models::PlainTable& table) {
+    m_list->setRows(table);
+    if (!m_applications.isEmpty()) {
+        m_listStack->showContent();
+    } else if (m_listStack->showsContent()) {
+        m_listStack->state()->showEmpty(tr("No Kafka Streams or Flink application was found"),
+                                        models::applications::limitsNote(), nullptr, u"application"_s);
+        m_listStack->showState();
+    }
+    if (!hasContent() && !location().view.contains(u"selected"_s) && !m_applications.isEmpty())
+        m_list->selectKey(m_applications.first().id);
+    showSelected();
+    contentArrived();
 }
 
 const Application* ApplicationsPage::selected() const {
@@ -136,9 +177,7 @@ void ApplicationsPage::showSelected() {
     if (application == nullptr || !cluster()->topics())
         return;
     m_topicCard->setTitle(tr("Topics of %1").arg(application->id));
-    m_topicCard->setNote(application->outputs.isEmpty() ? tr("its outputs are not known") : QString());
     m_topics->setRows(models::applications::topicTable(*application, *cluster()->topics()));
-    m_topics->setEmptyText(tr("No topic of this application is known."));
 }
 
 void ApplicationsPage::resetSelected() {
@@ -195,19 +234,14 @@ models::Certainty ApplicationsPage::completeness() const {
 
 shell::PageHeader ApplicationsPage::header() const {
     shell::PageHeader header{tr("Applications")};
-    header.tools = m_search;
-    header.quiet = {m_openTransactions};
-    header.actions = header.quiet + QList{m_openGroup, m_reset};
-    if (!hasContent())
-        return header;
-    header.pills.append({tr("%Ln application(s)", nullptr, static_cast<int>(m_applications.size()))});
-    if (const auto certainty = completeness(); !certainty.isExact())
+    if (!m_applications.isEmpty()) {
+        header.tools = m_search;
+        header.quiet = {m_openTransactions};
+        header.actions = header.quiet + QList{m_openGroup, m_reset};
+    }
+    if (const auto certainty = completeness(); hasContent() && !certainty.isExact())
         header.pills.append({tr("incomplete"), theme::Tone::Warn, models::explanation(certainty)});
     return header;
-}
-
-QStringList ApplicationsPage::status() const {
-    return {models::applications::limitsNote()};
 }
 
 } // namespace ui::applications

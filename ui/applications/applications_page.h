@@ -9,6 +9,7 @@
 namespace ui::widgets {
 class Card;
 class SearchField;
+class StateStack;
 } // namespace ui::widgets
 
 namespace ui::applications {
@@ -23,7 +24,6 @@ public:
     void setEvidence(const models::applications::ProducerEvidence& evidence);
     void open(const shell::Location& place) override;
     [[nodiscard]] shell::PageHeader header() const override;
-    [[nodiscard]] QStringList status() const override;
     [[nodiscard]] shell::Location location() const override;
     [[nodiscard]] QString tabTitle() const override { return tr("Applications"); }
     [[nodiscard]] QWidget* firstFocus() override { return m_list; }
@@ -32,6 +32,7 @@ private:
     void showAnswer(const models::operations::Answer& answer) override;
     void updateActions() override;
     void findApplications();
+    void showApplications(const models::PlainTable& table);
     void showSelected();
     void resetSelected();
     /// Returns null if none is selected.
@@ -42,6 +43,7 @@ private:
     QList<models::applications::Application> m_applications;
     widgets::SearchField* m_search;
     widgets::PlainTableView* m_list = nullptr;
+    widgets::StateStack* m_listStack = nullptr;
     widgets::Card* m_topicCard = nullptr;
     widgets::PlainTableView* m_topics = nullptr;
     shell::Action* m_reset = nullptr;

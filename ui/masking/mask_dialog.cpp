@@ -7,6 +7,7 @@
 #include "ui/changes/change_form.h"
 #include "ui/shell/error_text.h"
 #include "ui/widgets/button.h"
+#include "ui/widgets/card.h"
 #include "ui/widgets/fields.h"
 #include "ui/widgets/label.h"
 #include "ui/widgets/plain_table_view.h"
@@ -22,7 +23,7 @@ using namespace Qt::StringLiterals;
 using models::masking::kMethods;
 using models::masking::Rule;
 
-constexpr double kSideBySideScaleMax = 1.2; ///< With larger text, half of the width cuts the fields' names.
+constexpr int kMaskTablesWidth = 640; ///< The dialog has this width from the start, so that only its height changes.
 
 class MaskDialog : public changes::ChangeForm {
     Q_DECLARE_TR_FUNCTIONS(MaskDialog)
@@ -34,21 +35,10 @@ public:
         , m_masks(masks)
         , m_options(options) {
         setObjectName(u"maskDialog"_s);
+        addRules();
         addForm();
-        body()->addLayout(m_tables, 1);
-        m_tables->setSpacing(theme::kPad);
-        if (theme::of(this).textScale > kSideBySideScaleMax)
-            m_tables->setDirection(QBoxLayout::TopToBottom);
-        m_remove = widgets::localAction(this, tr("Remove…"), [this] { removeSelected(); });
-        m_rules = addTable(tr("Rules"), rulesTable({}), {{u"topic"_s, 110}, {u"method"_s, 110}}, u"field"_s, m_remove);
-        m_accept = widgets::localAction(this, tr("Mask selected…"), [this] { maskSelected(); });
-        m_suggest = widgets::localAction(this, tr("Sample the topic"), [this] { suggest(); });
-        m_suggested = addTable(tr("Suggestions"), suggestionsTable({}), {{u"field"_s, 200}, {u"method"_s, 100}},
-                               u"reason"_s, m_accept, m_suggest);
-        m_sampleNote = new widgets::PlainLabel({}, this);
-        m_sampleNote->setWordWrap(true);
-        body()->addWidget(m_sampleNote);
-        setPanelSize({980, 620});
+        addSuggestions();
+        body()->addStrut(kMaskTablesWidth);
 
         connect(masks, &models::masking::ClusterMasks::changed, this, [this] { showRules(); });
         connect(masks, &QObject::destroyed, this, &QObject::deleteLater);
@@ -57,7 +47,7 @@ public:
         clearSuggestions();
         if (!options.topic.isEmpty())
             suggest();
-        ask([this] { return enteredRule(); }, reloading());
+        ask([this] { return enteredRules(); }, reloading());
         (options.topic.isEmpty()   ? static_cast<QWidget*>(m_topic)
          : options.field.isEmpty() ? static_cast<QWidget*>(m_field)
                                    : m_method)
@@ -76,28 +66,54 @@ private:
                                              tr("Remove: the field is left out or empty")});
     }
 
-    widgets::PlainTableView* addTable(const QString& title, const models::PlainTable& columns,
-                                      const QHash<QString, int>& widths, const QString& stretch, QAction* forSelection,
-                                      QAction* other = nullptr) {
-        auto* head = new QHBoxLayout;
-        head->addWidget(new widgets::PlainLabel(title, this, theme::Face::Strong), 1);
-        auto* table = new widgets::PlainTableView(title, columns, widths, stretch, this);
-        for (auto* action : {other, forSelection})
-            if (action != nullptr)
-                head->addWidget((new widgets::Button(action, theme::ButtonKind::Normal, this))->small());
-        auto* column = new QVBoxLayout;
-        column->addLayout(head);
-        column->addWidget(table, 1);
-        m_tables->addLayout(column, other != nullptr ? 5 : 4);
-        table->setMinimumHeight(4 * table->verticalHeader()->defaultSectionSize());
-        table->setSelectionMode(QAbstractItemView::ExtendedSelection);
-        table->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
-        const auto follow = [table, forSelection] { forSelection->setEnabled(!table->selectedKeys().isEmpty()); };
-        connect(table->selectionModel(), &QItemSelectionModel::selectionChanged, this, follow);
-        connect(table, &widgets::TableView::shownCountChanged, this, follow);
-        connect(table, &widgets::TableView::rowActivated, forSelection, &QAction::trigger);
+    /// The rules stand above the form.
+    void addRules() {
+        m_rulesTitle = new widgets::PlainLabel({}, this, theme::Face::Strong);
+        m_rulesTitle->setWordWrap(true);
+        m_rules = makeTable(tr("Rules"), rulesTable({}), {{u"topic"_s, 140}, {u"method"_s, 110}}, u"field"_s);
+        auto* remove = widgets::localAction(this, tr("Remove…"), [this] { removeSelected(); });
+        m_remove = (new widgets::Button(remove, theme::ButtonKind::Normal, this))->small();
+        const auto follow = [this, remove] { remove->setEnabled(!m_rules->selectedKeys().isEmpty()); };
+        connect(m_rules->selectionModel(), &QItemSelectionModel::selectionChanged, this, follow);
+        connect(m_rules, &widgets::TableView::shownCountChanged, this, follow);
+        connect(m_rules, &widgets::TableView::rowActivated, remove, &QAction::trigger);
         follow();
+        auto* head = new QHBoxLayout;
+        head->addWidget(m_rulesTitle, 1);
+        head->addWidget(m_remove);
+        body()->insertLayout(0, head);
+        body()->insertWidget(1, m_rules);
+        body()->insertWidget(2, widgets::hairline(this));
+    }
+
+    void addSuggestions() {
+        m_sampleNote = new widgets::PlainLabel({}, this, theme::Face::Text, theme::Ink::Secondary);
+        m_sampleNote->setWordWrap(true);
+        m_suggest = widgets::localAction(this, tr("Suggest fields"), [this] { suggest(); });
+        auto* head = new QHBoxLayout;
+        head->addWidget((new widgets::Button(m_suggest, theme::ButtonKind::Normal, this))->small());
+        head->addWidget(m_sampleNote, 1);
+        body()->addLayout(head);
+        m_suggested =
+            makeTable(tr("Suggestions"), suggestionsTable({}), {{u"field"_s, 200}, {u"method"_s, 100}}, u"reason"_s);
+        connect(m_suggested, &widgets::TableView::rowActivated, this, [this] { maskSelected(); });
+        body()->addWidget(m_suggested);
+    }
+
+    widgets::PlainTableView* makeTable(const QString& name, const models::PlainTable& columns,
+                                       const QHash<QString, int>& widths, const QString& stretch) {
+        auto* table = new widgets::PlainTableView(name, columns, widths, stretch, this);
+        table->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
         return table;
+    }
+
+    /// The table is as high as its rows, up to a limit, and is hidden without any.
+    static void showRows(widgets::PlainTableView* view, const models::PlainTable& table) {
+        constexpr qsizetype kRowsInSightMax = 8;
+        const auto lines = static_cast<int>(std::min(table.rows.size(), kRowsInSightMax)) + 1;
+        view->setRows(table);
+        view->setFixedHeight(lines * view->verticalHeader()->defaultSectionSize() + theme::kGap * 2);
+        view->setVisible(!table.rows.isEmpty());
     }
 
     static QString keyOf(const Rule& rule) { return rule.topic + u' ' + toText(rule); }
@@ -124,27 +140,29 @@ private:
 
     void showRules() {
         const auto& masks = m_masks->current();
-        m_rules->setRows(rulesTable(masks.rules));
-        m_rules->setEmptyText(masks.problem.isEmpty() ? tr("No field is masked.")
-                                                      : tr("The rules are not available: %1.").arg(masks.problem));
+        showRows(m_rules, rulesTable(masks.rules));
+        m_remove->setVisible(!masks.rules.isEmpty());
+        if (!masks.problem.isEmpty())
+            m_rulesTitle->setText(tr("The rules are not available: %1.").arg(masks.problem));
+        else
+            m_rulesTitle->setText(masks.rules.isEmpty() ? tr("No field is masked.") : tr("Masked fields"));
     }
 
     void clearSuggestions() {
         ++m_sampling;
         const QString topic = m_topic->text().trimmed();
         m_suggest->setEnabled(!topic.isEmpty() && !topic.contains(u'*'));
-        m_suggested->setRows(suggestionsTable({}));
-        m_suggested->setEmptyText(tr("Sample a topic to find fields that look personal."));
+        showRows(m_suggested, suggestionsTable({}));
         m_sampleNote->clear();
     }
 
     void suggest() {
         clearSuggestions();
         if (const auto refusal = flow()->service()->refusal())
-            return m_suggested->setEmptyText(shell::failureSentence(*refusal));
+            return m_sampleNote->setText(shell::failureSentence(*refusal));
         const QString topic = m_topic->text().trimmed();
         m_suggest->setEnabled(false);
-        m_suggested->setEmptyText(tr("Reading the newest messages of %1…").arg(topic));
+        m_sampleNote->setText(tr("Reading the newest messages of %1…").arg(topic));
         models::task::run(
             this,
             [config = flow()->service()->target().info().config, masks = m_masks->current(), topic,
@@ -161,28 +179,31 @@ private:
     void showSuggestions(const models::Result<models::masking::TopicSuggestions>& found) {
         m_suggest->setEnabled(true);
         if (!found)
-            return m_suggested->setEmptyText(shell::failureSentence(found.error()));
-        m_suggested->setRows(suggestionsTable(found->suggestions));
-        m_suggested->setEmptyText(found->sampled == 0 ? tr("The topic has no messages.")
-                                                      : tr("No unmasked field of the sample looks personal."));
-        QString note =
-            tr("Sampled %n message(s). Check the other fields yourself.", nullptr, static_cast<int>(found->sampled));
+            return m_sampleNote->setText(shell::failureSentence(found.error()));
+        showRows(m_suggested, suggestionsTable(found->suggestions));
+        QString note = tr("Select what to mask, and check the other fields yourself.");
+        if (found->suggestions.isEmpty())
+            note = found->sampled == 0 ? tr("The topic has no messages.")
+                                       : tr("No unmasked field of the sample looks personal.");
         if (found->unreadable > 0)
             note += u' ' + tr("%n message(s) could not be decoded.", nullptr, static_cast<int>(found->unreadable));
         m_sampleNote->setText(note);
     }
 
-    [[nodiscard]] Outcome enteredRule() const {
-        const QString field = m_field->text().trimmed();
-        if (field.isEmpty() && !selectedIn(m_suggested).isEmpty())
-            return models::masking::AddMasks{selectedIn(m_suggested)};
-        if (field.isEmpty())
+    /// Adds the selected suggestions, and the rule in the form if it names a field.
+    [[nodiscard]] Outcome enteredRules() const {
+        QList<Rule> rules = selectedIn(m_suggested);
+        if (const QString field = m_field->text().trimmed(); !field.isEmpty()) {
+            const auto rule = models::masking::parseRule(m_topic->text().trimmed(),
+                                                         field + u'=' + toId(kMethods[m_method->currentIndex()]));
+            if (!rule)
+                return std::unexpected(rule.error());
+            rules.removeIf([&rule](const Rule& suggested) { return suggested.field == rule->field; });
+            rules.prepend(*rule);
+        }
+        if (rules.isEmpty())
             return wrong(tr("Enter a field, such as value.customer.email, or select a suggestion."));
-        const auto rule = models::masking::parseRule(m_topic->text().trimmed(),
-                                                     field + u'=' + toId(kMethods[m_method->currentIndex()]));
-        if (!rule)
-            return std::unexpected(rule.error());
-        return models::masking::AddMasks{{*rule}};
+        return models::masking::AddMasks{rules};
     }
     void maskSelected() { startChange(models::masking::AddMasks{selectedIn(m_suggested)}); }
     void removeSelected() { startChange(models::masking::RemoveMasks{selectedIn(m_rules)}); }
@@ -199,15 +220,14 @@ private:
 
     models::masking::ClusterMasks* m_masks;
     const MaskDialogOptions m_options;
-    QHBoxLayout* m_tables = new QHBoxLayout; ///< Side by side, each has room for a dozen rows.
     QLineEdit* m_topic = nullptr;
     QLineEdit* m_field = nullptr;
     QComboBox* m_method = nullptr; ///< In the order of kMethods.
     widgets::PlainTableView* m_rules = nullptr;
     widgets::PlainTableView* m_suggested = nullptr;
     widgets::PlainLabel* m_sampleNote = nullptr;
-    QAction* m_remove = nullptr;
-    QAction* m_accept = nullptr;
+    widgets::PlainLabel* m_rulesTitle = nullptr;
+    widgets::Button* m_remove = nullptr;
     QAction* m_suggest = nullptr;
     quint64 m_sampling = 0; ///< Counts the samples, so that the answer for an earlier topic is dropped.
 };
