@@ -3,6 +3,7 @@
 #include "ui/lab/engine_table_model.h"
 #include "ui/lab/wording.h"
 #include "ui/widgets/button.h"
+#include "ui/widgets/doubt.h"
 #include "ui/widgets/row_links.h"
 #include "ui/widgets/table_view.h"
 
@@ -18,7 +19,7 @@ CheckupPage::CheckupPage(const QString& kind, shell::PageContext& context, LabTo
     , m_model(new EngineTableModel({{u"level"_s, tr("Result")},
                                     {u"title"_s, tr("Finding")},
                                     {u"client"_s, tr("Client")},
-                                    {u"rule"_s, tr("Rule")}},
+                                    {.id = u"rule"_s, .title = tr("Rule"), .shownAtFirst = false}},
                                    this))
     , m_evidenceModel(new EngineTableModel(
           {{u"time"_s, tr("Time")}, {u"text"_s, tr("What the brokers saw")}, {u"place"_s, tr("Messages")}}, this)) {
@@ -58,17 +59,19 @@ CheckupPage::CheckupPage(const QString& kind, shell::PageContext& context, LabTo
         return index.column() == 3 ? widgets::CellStyle{theme::Ink::Secondary, theme::Face::Mono}
                                    : widgets::CellStyle{};
     });
+    widgets::doubtColumn(m_table, 0, tr("Brokers see what was delivered, not what was processed."));
     m_list->body()->addWidget(m_table, 1);
 
-    auto* details = makePanel(tr("Evidence"), content());
-    details->head()->addWidget(smallButton(m_traffic, theme::ButtonKind::Quiet, details));
-    details->head()->addWidget(smallButton(m_messages, theme::ButtonKind::Normal, details));
-    m_title = new SpanLabel(details);
-    m_detail = new SpanLabel(details);
-    m_fix = new SpanLabel(details);
-    addWords(details, {m_title, m_detail, m_fix}, theme::kGap);
-    details->body()->addWidget(widgets::hairline(details));
-    m_evidence = new widgets::TableView(details);
+    m_details = makePanel(tr("Evidence"), content());
+    m_trafficButton = smallButton(m_traffic, theme::ButtonKind::Quiet, m_details);
+    m_messagesButton = smallButton(m_messages, theme::ButtonKind::Normal, m_details);
+    m_details->head()->addWidget(m_trafficButton);
+    m_details->head()->addWidget(m_messagesButton);
+    m_title = new SpanLabel(m_details);
+    m_detail = new SpanLabel(m_details);
+    m_fix = new SpanLabel(m_details);
+    addWords(m_details, {m_title, m_detail, m_fix}, theme::kGap);
+    m_evidence = new widgets::TableView(m_details);
     m_evidence->setAccessibleName(tr("Evidence"));
     m_evidence->setSource(m_evidenceModel);
     m_evidence->setInitialWidths({{u"time"_s, 116}, {u"place"_s, 220}}, u"text"_s);
@@ -76,10 +79,11 @@ CheckupPage::CheckupPage(const QString& kind, shell::PageContext& context, LabTo
         return index.column() == 1 ? widgets::CellStyle{}
                                    : widgets::CellStyle{theme::Ink::Secondary, theme::Face::Mono};
     });
-    details->body()->addWidget(m_evidence, 1);
+    m_details->body()->addWidget(m_evidence, 1);
+    m_details->body()->addStretch(0);
 
     auto* page = widgets::pageLayout(content());
-    for (auto* card : {m_list, details}) {
+    for (auto* card : {m_list, m_details}) {
         card->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
         page->addWidget(card, 1);
     }
@@ -133,12 +137,10 @@ const Finding* CheckupPage::chosen() const {
 
 void CheckupPage::showFinding() {
     const Finding finding = chosen() != nullptr ? *chosen() : Finding();
-    if (finding.key.isEmpty())
-        m_title->setSpans({});
-    else
-        m_title->setSpans({{tr("%1: ").arg(Wording::nameOf(finding.level)), theme::Face::Strong,
-                            inkOf(Wording::toneOf(finding.level))},
-                           {finding.title, theme::Face::Medium}});
+    m_details->setVisible(!finding.key.isEmpty());
+    m_title->setSpans(
+        {{tr("%1: ").arg(Wording::nameOf(finding.level)), theme::Face::Strong, inkOf(Wording::toneOf(finding.level))},
+         {finding.title, theme::Face::Medium}});
     m_detail->setSpans({{finding.detail, theme::Face::Text, theme::Ink::Secondary}});
     m_fix->setSpans(withSettings(finding.fix, theme::Face::Text, theme::Ink::Primary));
     QList<models::PlainRow> rows;
@@ -154,8 +156,7 @@ void CheckupPage::showFinding() {
              {{time, static_cast<double>(evidence.atMs)}, engineCell(evidence.text, evidence.englishText), {where}}});
     }
     m_evidenceModel->setRows(rows);
-    m_evidence->setEmptyText(finding.key.isEmpty() ? tr("The evidence of the selected finding appears here.")
-                                                   : tr("There is nothing more to show."));
+    m_evidence->setVisible(!rows.isEmpty());
     allowLinks();
 }
 
@@ -175,6 +176,8 @@ void CheckupPage::allowLinks() {
     m_messages->setRefusal(refusalUnless(!chosenMessages().topic.isEmpty(), tr("This evidence names no messages")));
     m_traffic->setRefusal(
         refusalUnless(chosen() != nullptr && !chosen()->client.isEmpty(), tr("This finding names no client")));
+    m_messagesButton->setVisible(m_messages->isEnabled());
+    m_trafficButton->setVisible(m_traffic->isEnabled());
 }
 
 shell::PageHeader CheckupPage::header() const {
@@ -188,8 +191,7 @@ shell::PageHeader CheckupPage::header() const {
 QStringList CheckupPage::status() const {
     if (lab().arrivedMs(Part::Checkup) == 0)
         return LabPage::status();
-    return {tr("Watching clients since %1").arg(models::format::clock(known().checkup.sinceMs, false)),
-            tr("Brokers see what was delivered, not what was processed")};
+    return {tr("Watching clients since %1").arg(models::format::clock(known().checkup.sinceMs, false))};
 }
 
 } // namespace ui::lab

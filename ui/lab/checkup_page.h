@@ -36,7 +36,8 @@ private:
     models::PlainTableModel* m_evidenceModel;
     widgets::TableView* m_table;
     widgets::TableView* m_evidence;
-    widgets::Card* m_list;
+    widgets::Card *m_list, *m_details;
+    QWidget *m_messagesButton, *m_trafficButton;
     SpanLabel *m_gaps, *m_title, *m_detail, *m_fix;
     shell::Action *m_messages, *m_traffic;
     shell::Action* m_allClients = nullptr; ///< Only under Traffic.

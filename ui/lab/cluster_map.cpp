@@ -254,10 +254,9 @@ void ClusterMap::paintEvent(QPaintEvent*) {
     painter.setLayoutDirection(Qt::LeftToRight);
     const QFont small = t.font(theme::Face::Small), medium = t.font(theme::Face::SmallMedium);
     if (m_input.clients.isEmpty()) {
-        const QString text = !m_input.clientsKnown ? tr("The clients are not known yet.")
-                             : m_input.unheard.isEmpty()
-                                 ? tr("No client is connected. Yours appear here when they connect.")
-                                 : tr("No client is connected to the brokers that answer.");
+        const QString text = !m_input.clientsKnown       ? tr("The clients are not known yet.")
+                             : m_input.unheard.isEmpty() ? tr("Your clients appear here when they connect.")
+                                                         : tr("No client is connected to the brokers that answer.");
         painter.setPen(t.ink2);
         painter.setFont(t.font(theme::Face::Text));
         painter.drawText(QRect(16, 11, width() - 32, 70), Qt::AlignCenter | Qt::TextWordWrap, text);

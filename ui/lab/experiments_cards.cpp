@@ -65,8 +65,6 @@ void ExperimentsPage::makeCards(QVBoxLayout* column) {
     m_findings = addPanel(column, tr("Check-up"));
     column->setStretchFactor(m_findings.card, 1);
     m_findings.card->body()->addStretch(1);
-    m_findings.card->body()->addWidget(widgets::hairline(m_findings.card));
-    m_findings.card->body()->addSpacing(6);
     m_findingsNote = addNote(m_findings.card);
     m_snapshots = addPanel(column, tr("Snapshots"), m_take, u"camera"_s);
 
@@ -190,7 +188,7 @@ void ExperimentsPage::showFaults() {
     if (count > kRowsShownMax)
         rows.append({u" more"_s, aside(tr("%1 more").arg(count - kRowsShownMax))});
     if (rows.isEmpty())
-        rows.append(placeholder(Part::Faults, tr("None. Click something on the map to add one there.")));
+        rows.append(placeholder(Part::Faults, tr("Click the map to add a fault.")));
     m_faults.card->setNote(count > 0 ? QString::number(count) : QString());
     m_faults.rows->setRows(rows);
 }
@@ -199,11 +197,8 @@ void ExperimentsPage::showFindings() {
     const auto& checkup = known().checkup;
     QList<RowSpec> rows;
     for (const auto& finding : checkup.findings) {
-        // Rules that passed fill the room that is left.
-        const bool hasPassed = finding.level == Finding::Level::Passed;
-        if (rows.size() >=
-            kFindingsShown - (hasPassed ? known().faults.size() + (m_guide.card->isHidden() ? 0 : 1) : 0))
-            break;
+        if (finding.level == Finding::Level::Passed || rows.size() >= kFindingsShown)
+            continue;
         const auto tone = Wording::toneOf(finding.level);
         const auto show = [this, key = finding.key] {
             context().go({location().cluster, u"checkup"_s, {}, {{u"selected"_s, key}}});
@@ -218,6 +213,8 @@ void ExperimentsPage::showFindings() {
         if (finding.evidence.isEmpty()) {
             rows.last().key += u" plain"_s;
             rows.last().buttons.clear();
+        } else if (!Wording::isProblem(finding)) {
+            rows.last().notes.clear(); // Its evidence has them.
         }
     }
     const auto problems = std::ranges::count_if(checkup.findings, Wording::isProblem);
@@ -231,10 +228,7 @@ void ExperimentsPage::showFindings() {
                                 tr("No problem found since %1.").arg(models::format::clock(checkup.sinceMs, false))));
     m_findings.card->setNote(Wording::summaryOf(checkup.findings));
     m_findings.rows->setRows(rows);
-    if (const QString gaps = Wording::gapsOf(checkup); gaps.isEmpty())
-        m_findingsNote->setText(tr("Brokers see what was delivered, not what was processed."), Ink::Tertiary);
-    else
-        m_findingsNote->setText(gaps, Ink::Warn);
+    m_findingsNote->setText(Wording::gapsOf(checkup), Ink::Warn);
 }
 
 void ExperimentsPage::showSnapshots(qint64 nowMs) {
@@ -257,7 +251,7 @@ void ExperimentsPage::showSnapshots(qint64 nowMs) {
     if (const qsizetype more = known().snapshots.size() - rows.size(); more > 0)
         rows.append({u" more"_s, aside(tr("%1 older ones are listed by samsa cluster snapshots.").arg(more))});
     if (rows.isEmpty())
-        rows.append(placeholder(Part::Snapshots, tr("None. Take one to come back to this moment later.")));
+        rows.append(placeholder(Part::Snapshots, tr("Take one to return to this moment later.")));
     m_snapshots.rows->setRows(rows);
 }
 
@@ -279,12 +273,8 @@ void ExperimentsPage::showClock() {
 }
 
 void ExperimentsPage::promptForSnapshot() {
-    auto* form =
-        new LabForm(tr("Take snapshot"),
-                    tr("Keeps the messages, offsets, schemas and ACLs of %1 as they are now. Its brokers stand "
-                       "still for a moment.")
-                        .arg(lab().cluster()),
-                    this);
+    auto* form = new LabForm(tr("Take snapshot"),
+                             tr("Saves all data of %1. Its brokers pause for a moment.").arg(lab().cluster()), this);
     auto* tag =
         form->addLine(tr("Tag"), u"before-upgrade"_s,
                       u"at-"_s + models::format::clock(QDateTime::currentMSecsSinceEpoch(), false).replace(u':', u'-'));
@@ -292,11 +282,8 @@ void ExperimentsPage::promptForSnapshot() {
 }
 
 void ExperimentsPage::promptForFork(const QString& tag) {
-    auto* form =
-        new LabForm(tr("Fork %1").arg(tag),
-                    tr("Starts a new local cluster from this snapshot, on ports of its own. %1 does not change.")
-                        .arg(lab().cluster()),
-                    this);
+    auto* form = new LabForm(tr("Fork %1").arg(tag),
+                             tr("Starts a new local cluster from this snapshot of %1.").arg(lab().cluster()), this);
     auto* name = form->addLine(tr("Name"), {}, lab().cluster() + u"-fork"_s);
     ask(form, tr("Fork"), [this, tag, name] { return actionOf(Kind::Fork, {tag, name->text().trimmed()}); });
 }

@@ -21,7 +21,6 @@ ExperimentsPage::ExperimentsPage(shell::PageContext& context, LabTools tools, QW
     widgets::pageLayout(content())->addLayout(columns);
 
     auto* mapCard = makePanel(tr("Brokers and clients"), content());
-    mapCard->setNote(tr("click the map to add a fault"));
     mapCard->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     m_live = new LiveMark(mapCard);
     mapCard->head()->addWidget(m_live);

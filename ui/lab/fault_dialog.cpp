@@ -104,7 +104,7 @@ QString inTermsOfFields(const QString& refusal) {
     qsizetype copied = 0;
     for (const auto& match : option.globalMatch(refusal)) {
         const QString id = match.captured();
-        const QString label = id == u"--like-kafka" ? FaultDialog::tr("Like Kafka") : captionOf(id).first;
+        const QString label = id == u"--like-kafka" ? FaultDialog::tr("Behave like Kafka") : captionOf(id).first;
         text += refusal.sliced(copied, match.capturedStart() - copied) + QLocale().quoteString(label);
         copied = match.capturedEnd();
     }
@@ -236,10 +236,9 @@ void FaultDialog::addSection(const QString& title, const QStringList& ids) {
 }
 
 void FaultDialog::addLikeKafka() {
-    const QString explanation = tr("Samsa recovers faster than Apache Kafka, which can hide a client's mistake. With "
-                                   "this, it is as slow and as strict as Kafka while the fault lasts.");
+    const QString explanation = tr("Be as slow and as strict as Kafka, so that no client's mistake stays hidden.");
     auto* cell = new QWidget(this);
-    auto* flag = new QCheckBox(tr("Like Kafka"), cell);
+    auto* flag = new QCheckBox(tr("Behave like Kafka"), cell);
     flag->setAccessibleDescription(explanation);
     auto* words = new widgets::PlainLabel(explanation, cell, theme::Face::Small, theme::Ink::Secondary);
     words->setWordWrap(true);

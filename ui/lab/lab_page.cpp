@@ -103,15 +103,12 @@ void LabPage::showUnavailable() {
     QString text;
     QAction* next = nullptr;
     if (!cluster && lab().cluster().isEmpty()) {
-        text = tr("It breaks brokers on purpose and rewinds their data, so it never touches a cluster elsewhere. Start "
-                  "a local cluster and point your application at that.");
+        text = tr("It breaks brokers on purpose. Start a local cluster, and point your application at it.");
     } else if (cluster && cluster->engine != u"samsa") {
-        text = tr("%1 runs Apache Kafka, whose brokers cannot be watched or given faults from the inside. You can "
-                  "still kill and pause them on the overview.")
-                   .arg(cluster->name);
+        text = tr("%1 runs Apache Kafka. You can still kill and pause its brokers on the overview.").arg(cluster->name);
         next = actions.find(shell::kToOverview);
     } else if (cluster) {
-        text = tr("Its faults and its timeline ended with it. Its data and snapshots are kept.");
+        text = tr("Its data and snapshots are kept.");
         next = actions.find(shell::kStartCluster);
     }
     m_stack->state()->showEmpty(refusal(), text, next, u"experiments"_s);
@@ -269,10 +266,10 @@ void LabPage::ask(LabForm* form, const QString& button, const std::function<LabA
 }
 
 void LabPage::promptForChaos() {
-    auto* form = new LabForm(tr("Run chaos"),
-                             tr("Plays faults that a correct application survives, with quiet periods between them, "
-                                "until you heal all. The same seed gives the same schedule."),
-                             this);
+    auto* form = new LabForm(
+        tr("Run chaos"),
+        tr("Plays faults that a correct application survives, until you heal them. The same seed repeats a run."),
+        this);
     auto* seed = form->addLine(tr("Seed"), tr("a new one"));
     ask(form, tr("Run chaos"),
         [this, seed] { return actionOf(Kind::Chaos, seed->text().split(u' ', Qt::SkipEmptyParts)); });

@@ -107,7 +107,7 @@ void ConnectionsPage::showContent() {
     }
     m_table->setRows(table);
     m_table->setEmptyText(!known().unheard.isEmpty()  ? tr("None found, but the list is incomplete.")
-                          : location().name.isEmpty() ? tr("No client is connected. Samsa's own are left out.")
+                          : location().name.isEmpty() ? tr("None of your clients is connected.")
                                                       : tr("This client is not connected."));
 }
 
@@ -331,12 +331,12 @@ void SegmentsPage::readBatches(qint64 from, bool appends) {
             m_batches->setRows(m_batchRows);
             m_batches->setEmptyText(answer ? tr("This segment has no batches on the disk yet.")
                                            : shell::whatFailed(answer.error()));
-            m_batchesCard->setNote(!answer                      ? shell::whatFailed(answer.error())
-                                   : found.contains(u"partial") ? gapsOfLog(found)
-                                   : found.contains(u"next")
-                                       ? tr("more follow; Enter shows a batch's messages")
-                                       : tr("all up to %1; Enter shows a batch's messages")
-                                             .arg(models::format::clock(QDateTime::currentMSecsSinceEpoch(), false)));
+            m_batchesCard->setNote(
+                !answer                      ? shell::whatFailed(answer.error())
+                : found.contains(u"partial") ? gapsOfLog(found)
+                : found.contains(u"next")
+                    ? tr("more follow")
+                    : tr("all up to %1").arg(models::format::clock(QDateTime::currentMSecsSinceEpoch(), false)));
             updatePage();
         });
 }

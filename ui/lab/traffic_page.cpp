@@ -194,10 +194,11 @@ void TrafficPage::makeActions() {
                           .key = QKeySequence(tr("Ctrl+.")),
                           .explanation = tr("Pause or resume the list. Capturing ends 30 s after a pause begins"),
                           .run = pause});
-    m_payloads = addCommand({.id = u"payloads"_s,
-                             .text = tr("Capture keys and values"),
-                             .explanation = tr("Include keys and values in the requests from now on"),
-                             .run = [this] { updatePage(); }});
+    m_payloads =
+        addCommand({.id = u"payloads"_s,
+                    .text = tr("Capture keys and values"),
+                    .explanation = tr("Include keys and values from now on. Passwords and tokens are never captured."),
+                    .run = [this] { updatePage(); }});
     m_payloads->setCheckable(true);
     m_copies = addCommand({.id = u"copies"_s, .text = tr("Show both copies"), .run = [this] {
                                context().go(messagesAt(location().cluster, m_shown.place));
@@ -426,7 +427,7 @@ void TrafficPage::showContent() {
     m_table->setEmptyText(m_error                  ? shell::whatFailed(*m_error)
                           : !m_exchanges.isEmpty() ? tr("No request matches the filter.")
                           : m_paused               ? tr("The list is paused.")
-                                     : tr("Requests appear here as clients send them. Samsa's own are left out."));
+                                                   : tr("Your clients' requests appear here."));
     const qint64 nowMs = QDateTime::currentMSecsSinceEpoch();
     int recent = 0;
     for (auto after = m_exchanges.cend(); after != m_exchanges.cbegin() && std::prev(after)->atMs >= nowMs - 3000;
@@ -589,10 +590,9 @@ QStringList TrafficPage::status() const {
     if (!m_cursor)
         return LabPage::status();
     const QString captured = tr("%Ln request(s) captured", nullptr, widgets::many(m_captured));
-    QStringList parts{m_dropped == 0 ? tr("%1, none dropped").arg(captured)
-                                     : tr("%1, %L2 dropped").arg(captured).arg(m_dropped),
+    QStringList parts{m_dropped == 0 ? captured : tr("%1, %L2 dropped").arg(captured).arg(m_dropped),
                       m_exchanges.size() >= kExchangesMax ? tr("only the newest are listed") : QString(),
-                      Wording::unheard(known().unheard), tr("Passwords and tokens are never captured")};
+                      Wording::unheard(known().unheard)};
     parts.removeAll(QString());
     return parts;
 }
