@@ -27,7 +27,8 @@ private slots:
 
             tests::CountingUser user(rig.desk());
             rig.main().go({cluster, u"schemas"_s, {}, {}});
-            user.row("Fields", u"channel.*WEB, SHOP.*required.*since 1"_s);
+            user.row("Fields", u"channel.*WEB, SHOP.*required"_s);
+            QVERIFY(rig.find<ui::widgets::TableView>(u"Fields"_s)->isColumnHidden(4)); // Every field is in version 1.
             user.row("Versions", u"First version.*50"_s);
             user.row("Used by", u"billing.*Reads orders"_s);
 
@@ -35,7 +36,8 @@ private slots:
             UNTIL(rig.find<QLineEdit>(u"Name of the new field"_s)->hasFocus());
             user.enter("Name of the new field", u"note"_s);
             user.row("Changes", u"added.note.*ignore it.get its default, null"_s);
-            user.read(u"billing. Those that use version 1 keep working"_s);
+            user.read(u"Version 1 can read every message written with version 2"_s);
+            QVERIFY(!user.text().contains(u"may break"));
             auto* editor = rig.find<ui::widgets::CodeEditor>(u"Schema"_s);
             editor->replaceText(editor->text().replace(u"\"SHOP\""_s, u"\"SHOP\", \"APP\""_s));
             user.row("Changes", u"channel.*fail on APP"_s);
@@ -52,7 +54,8 @@ private slots:
             QCOMPARE(answer[u"changes"_s][0][u"oldOutcome"_s].toString(), u"fails"_s);
             run(u"schema set-compatibility FULL --subject orders-value -c dev --yes"_s);
             // The page notices other clients' changes.
-            user.read(u"because the subject is forward compatible"_s);
+            user.read(u"^Full$"_s);
+            UNTIL(!user.text().contains(u"does not check this direction"));
             user.press(u"Find messages with APP"_s);
             QCOMPARE(rig.main().place().name, u"orders"_s);
             QCOMPARE(rig.main().place().view.value(u"where"_s), u"value.channel == \"APP\""_s);

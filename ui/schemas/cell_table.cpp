@@ -218,6 +218,7 @@ void CellTable::setRows(QList<CellRow> rows) {
     const int scrolled = verticalScrollBar()->value();
     m_model->setRows({}); // A table under the pointer would otherwise keep the earlier order.
     m_model->setRows(rows);
+    hideEmptyColumns();
     shareWidth();
     fitHeight();
     if (!current.isEmpty() && m_model->rowOfKey(current) >= 0)
@@ -230,6 +231,16 @@ void CellTable::setColumnTitle(int column, const QString& title) {
     m_model->setTitle(column, title);
     horizontalHeader()->viewport()->update();
     shareWidth();
+}
+
+void CellTable::hideEmptyColumns() {
+    const auto& rows = m_model->rows();
+    for (int column = 1; column < m_model->columnCount(); ++column) {
+        const auto isEmpty = [column](const CellRow& row) {
+            return row.cells.at(column).text.isEmpty() && row.cells.at(column).note.isEmpty();
+        };
+        setColumnHidden(column, !rows.isEmpty() && std::ranges::all_of(rows, isEmpty));
+    }
 }
 
 /// Narrow columns get what they need, and the widest ones share the rest and wrap.
@@ -255,7 +266,7 @@ void CellTable::shareWidth() {
     const auto spareAt = [&](int limit) {
         int spare = viewport()->width();
         for (int column = 0; column < columns.size(); ++column)
-            spare -= widthAt(column, limit);
+            spare -= isColumnHidden(column) ? 0 : widthAt(column, limit);
         return spare;
     };
     int limit = kWidthMax;
@@ -265,7 +276,10 @@ void CellTable::shareWidth() {
     for (int column = 0; column < columns.size(); ++column)
         widths.insert(columns.at(column).id, static_cast<int>(widthAt(column, limit) / std::max(1.0, look.textScale)));
     setNarrow(widths, {});
-    setInitialWidths(widths, columns.at(m_stretchColumn).id);
+    int stretched = isColumnHidden(m_stretchColumn) ? m_model->columnCount() - 1 : m_stretchColumn;
+    while (stretched > 0 && isColumnHidden(stretched))
+        --stretched;
+    setInitialWidths(widths, columns.at(stretched).id);
 }
 
 void CellTable::fitHeight() {

@@ -1,6 +1,6 @@
 #pragma once
 // A TableView for the cards of this page. Its rows keep their order, its cells wrap instead of being cut, and it is as
-// high as its rows.
+// high as its rows. A column that is empty in every row is hidden.
 
 #include "models/base/snapshot_table_model.h"
 #include "ui/widgets/table_view.h"
@@ -32,7 +32,8 @@ struct CellRow {
 class CellTable : public widgets::TableView {
     Q_OBJECT
 public:
-    /// The column `stretch` gets the width that is left. Beyond the height of `rowsMax` lines, the table scrolls.
+    /// The column `stretch` gets the width that is left, or the last one while that is hidden. Beyond the height of
+    /// `rowsMax` lines, the table scrolls.
     CellTable(const QString& name, const QList<models::Column>& columns, int stretch, int rowsMax, QWidget* parent);
     /// A click then emits chosen(). With Ctrl or Shift, it only selects the row.
     void makeRowsClickable();
@@ -52,6 +53,7 @@ protected:
 
 private:
     class Model;
+    void hideEmptyColumns();
     void shareWidth();
     void fitHeight();
 

@@ -5,7 +5,7 @@
 #include "ui/theme/icons.h"
 #include "ui/theme/style.h"
 #include "ui/theme/text_line.h"
-#include "ui/widgets/label.h"
+#include "ui/widgets/doubt.h"
 
 #include <QPainter>
 #include <QVBoxLayout>
@@ -52,20 +52,21 @@ class ChangesView::Statement : public QWidget {
 public:
     explicit Statement(QWidget* parent)
         : QWidget(parent)
-        , m_headline(new widgets::PlainLabel({}, this, theme::Face::Strong))
+        , m_headline(new widgets::DoubtedLabel(this, theme::Face::Strong))
         , m_detail(new widgets::PlainLabel({}, this, theme::Face::Text, theme::Ink::Secondary)) {
         auto* column = new QVBoxLayout(this);
         column->setContentsMargins(36, 0, 14, 0);
         column->setSpacing(2);
-        for (auto* label : {m_headline, m_detail}) {
+        for (auto* label : QList<widgets::PlainLabel*>{m_headline, m_detail}) {
             label->setWordWrap(true);
             column->addWidget(label);
         }
     }
-    void set(const QString& icon, theme::Ink ink, const QString& headline, const QString& detail) {
+    void set(const QString& icon, theme::Ink ink, const QString& headline, const QString& detail,
+             const QString& doubt = {}) {
         m_icon = icon;
         m_ink = ink;
-        m_headline->setText(headline);
+        m_headline->set(models::serdes::safeText(headline), doubt);
         m_detail->setText(models::serdes::safeText(detail));
         m_detail->setVisible(!detail.isEmpty());
         show();
@@ -79,7 +80,8 @@ protected:
     }
 
 private:
-    widgets::PlainLabel *m_headline, *m_detail;
+    widgets::DoubtedLabel* m_headline;
+    widgets::PlainLabel* m_detail;
     QString m_icon;
     theme::Ink m_ink = theme::Ink::Secondary;
 };
@@ -159,11 +161,8 @@ void ChangesView::showChanges(const models::registry::SchemaChanges& changes, in
         const bool isOld = readers == Readers::Old;
         const auto verdict = verdictFor(readers, changes, earlier, later);
         QStringList sentences{verdict.detail};
-        if (level.startsWith(u"FULL") || level.startsWith(isOld ? u"FORWARD" : u"BACKWARD"))
-            sentences.append(
-                isOld ? tr("The registry checks this direction, because the subject is forward compatible.")
-                      : tr("The registry checks this direction, because the subject is backward compatible."));
-        else if (!level.isEmpty() && verdict.outcome != Outcome::Reads)
+        const bool isChecked = level.startsWith(u"FULL") || level.startsWith(isOld ? u"FORWARD" : u"BACKWARD");
+        if (!isChecked && !level.isEmpty() && verdict.outcome != Outcome::Reads)
             sentences.append(tr("The registry does not check this direction."));
         (isOld ? m_forward : m_backward)
             ->set(iconOf(verdict.outcome), inkOf(verdict.outcome), verdict.headline, sentences.join(u' ').trimmed());
@@ -187,11 +186,13 @@ void ChangesView::setReaders(const SubjectReaders& readers) {
 void ChangesView::describeReaders() {
     if (m_earlier == 0)
         return;
-    const bool isAtRisk = (m_harmsOldReaders || m_harmsNewReaders) && !m_readers.topicsByGroup.isEmpty();
+    if (!m_harmsOldReaders && !m_harmsNewReaders)
+        return m_consumers->hide();
     const auto groups = static_cast<int>(m_readers.topicsByGroup.size());
-    m_consumers->set(u"group"_s, isAtRisk ? theme::Ink::Warn : theme::Ink::Secondary,
-                     isAtRisk ? tr("This change may break %n consumer group(s).", nullptr, groups) : tr("Consumers"),
-                     m_readers.describe(m_earlier, m_harmsOldReaders, m_later, m_harmsNewReaders));
+    if (groups == 0)
+        return m_consumers->set(u"group"_s, theme::Ink::Secondary, m_readers.whyNoGroups(), {}, m_readers.doubt());
+    m_consumers->set(u"group"_s, theme::Ink::Warn, tr("This change may break %n consumer group(s).", nullptr, groups),
+                     m_readers.describe(m_earlier, m_harmsOldReaders, m_later, m_harmsNewReaders), m_readers.doubt());
 }
 
 } // namespace ui::schemas

@@ -27,6 +27,8 @@ Cell ageCell(const FieldRow& field) {
     case FieldRow::Age::Since:
         break;
     }
+    if (field.version == 1) // It has always been there.
+        return {};
     return {FieldsCard::tr("since %1").arg(field.version), theme::Face::Small, theme::Ink::Secondary};
 }
 
@@ -163,8 +165,8 @@ void FieldsCard::showView() {
         remark = tr("Samsa cannot parse this version: %1").arg(models::serdes::safeText(m_parsed->problem));
     else if (hasNoTable)
         remark = tr("This schema has no fields.");
-    else if (view == ExampleTab)
-        remark = text.isEmpty() ? tr("Samsa has no example that fits this schema.") : tr("The values are made up.");
+    else if (view == ExampleTab && text.isEmpty())
+        remark = tr("Samsa has no example that fits this schema.");
     m_remark->setInk(m_parsed->tree ? theme::Ink::Secondary : theme::Ink::Warn);
     m_remark->setText(remark);
     m_remark->setVisible(!remark.isEmpty());

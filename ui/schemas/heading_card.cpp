@@ -110,17 +110,14 @@ HeadingCard::HeadingCard(QAction* changeLevel, QWidget* parent)
     m_levelCaption = label(Face::Small);
     m_level = label(Face::Figure);
     m_level->setElide(Qt::ElideNone);
-    m_meaning = label(Face::Small);
-    m_meaning->setWordWrap(true);
     auto* level = new QHBoxLayout;
     level->setSpacing(theme::kGap);
     level->addWidget(m_level);
     level->addWidget((new widgets::Button(changeLevel, tr("Change…"), theme::ButtonKind::Quiet, this))->small());
     level->addStretch(1);
-    auto* compatibility = addColumn(2);
+    auto* compatibility = addColumn(0);
     compatibility->addWidget(m_levelCaption);
     compatibility->addLayout(level);
-    compatibility->addWidget(m_meaning);
     compatibility->addStretch(1);
 }
 
@@ -136,7 +133,8 @@ void HeadingCard::showSubject(const QString& subject, const models::registry::Su
     const bool isDefault = !level.isEmpty() && detail.level.isEmpty();
     m_levelCaption->setText(isDefault ? tr("Compatibility (default)") : tr("Compatibility"));
     m_level->setText(level.isEmpty() ? unknown : levelName(level));
-    m_meaning->setText(levelMeaning(level));
+    m_level->setToolTip(levelMeaning(level));
+    m_level->setAccessibleDescription(levelMeaning(level));
 }
 
 } // namespace ui::schemas

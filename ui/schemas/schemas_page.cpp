@@ -188,7 +188,7 @@ QString SchemasPage::searchNote() const {
     const auto isLoaded = [&](const SubjectFacts& each) { return isListed(each) && !each.type.isEmpty(); };
     if (const auto listed = std::ranges::count_if(all, isListed), loaded = std::ranges::count_if(all, isLoaded);
         loaded < listed)
-        sentences.append(tr("All names were searched, but fields only in the %1 of %2 subjects that are loaded.")
+        sentences.append(tr("Fields were searched in only %1 of %2 subjects.")
                              .arg(models::format::count(loaded), models::format::count(listed)));
     if (!m_hasSearchedAllIds)
         sentences.append(tr("The registry has not said whether an earlier version has this ID."));
@@ -232,12 +232,10 @@ void SchemasPage::refreshState() {
     case SubjectCatalog::State::None: {
         auto* edit =
             context().actions().find(m_session->config().local ? u"local.startRegistry"_s : u"connection.edit"_s);
-        state->showEmpty(
-            tr("No schema registry"),
-            m_session->config().local
-                ? tr("Start one for this cluster to store your producers' Avro, Protobuf and JSON schemas.")
-                : tr("Enter the registry's address in the connection settings to see its schemas here."),
-            edit, u"message"_s);
+        state->showEmpty(tr("No schema registry"),
+                         m_session->config().local ? tr("It stores your producers' Avro, Protobuf and JSON schemas.")
+                                                   : tr("Enter its address in the connection."),
+                         edit, u"message"_s);
         break;
     }
     case SubjectCatalog::State::Asking:
@@ -259,10 +257,8 @@ void SchemasPage::refreshState() {
     }
     case SubjectCatalog::State::Known:
         if (m_listed == 0 && m_search.text.isEmpty() && facts() == nullptr) {
-            state->showEmpty(
-                tr("No schemas yet"),
-                tr("Producers register a schema with their first message. You can also register one here."), m_new,
-                u"schemas"_s);
+            state->showEmpty(tr("No schemas yet"), tr("Producers register a schema with their first message."), m_new,
+                             u"schemas"_s);
             break;
         }
         m_stack->showContent();

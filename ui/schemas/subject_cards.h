@@ -35,7 +35,7 @@ public:
                      const models::registry::ParsedSchemaPointer& latest, const QString& defaultLevel);
 
 private:
-    widgets::PlainLabel *m_name, *m_about, *m_version, *m_id, *m_levelCaption, *m_level, *m_meaning;
+    widgets::PlainLabel *m_name, *m_about, *m_version, *m_id, *m_levelCaption, *m_level;
 };
 
 /// One version as a table of fields, as source text or as an example message.

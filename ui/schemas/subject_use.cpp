@@ -10,29 +10,30 @@ using models::registry::shortList;
 using models::registry::TopicSample;
 
 QString SubjectReaders::describe(int earlier, bool harmsEarlier, int later, bool harmsLater) const {
+    const QString groups = shortList(topicsByGroup.keys());
+    if (harmsEarlier && harmsLater)
+        return SubjectUse::tr("With either version, some messages are a risk for %1.").arg(groups);
+    if (harmsEarlier)
+        return SubjectUse::tr("Update %1 from version %2 before producers switch.")
+            .arg(groups, QString::number(earlier));
+    return SubjectUse::tr("With version %2, older messages are a risk for %1.").arg(groups, QString::number(later));
+}
+
+QString SubjectReaders::whyNoGroups() const {
     if (topics.isEmpty())
-        return SubjectUse::tr("Samsa found no topic that uses this subject, so it cannot name its consumers.");
+        return SubjectUse::tr("No topic was found that uses this subject.");
+    return (isComplete ? SubjectUse::tr("No consumer group reads %1.")
+                       : SubjectUse::tr("Samsa cannot tell which consumer groups read %1."))
+        .arg(shortList(topics));
+}
+
+QString SubjectReaders::doubt() const {
     if (topicsByGroup.isEmpty())
-        return isComplete ? SubjectUse::tr("No consumer group reads %1. Samsa cannot see consumers without a group.")
-                                .arg(shortList(topics))
-                          : SubjectUse::tr("Samsa cannot tell which consumer groups read %1.").arg(shortList(topics));
-    QStringList read;
-    for (const auto& each : topicsByGroup)
-        read += each;
-    read.removeDuplicates();
-    QStringList sentences{
-        SubjectUse::tr("Consumer groups of %1: %2.").arg(shortList(read), shortList(topicsByGroup.keys()))};
+        return isComplete && !topics.isEmpty() ? SubjectUse::tr("Samsa cannot see consumers without a group.")
+                                               : QString();
+    QStringList sentences{SubjectUse::tr("Samsa cannot see which version a group's code uses.")};
     if (!isComplete)
         sentences.append(SubjectUse::tr("Samsa has not seen all consumer groups, so there may be others."));
-    if (harmsEarlier && !harmsLater)
-        sentences.append(SubjectUse::tr("Update those that use version %1 before producers switch.").arg(earlier));
-    else if (harmsEarlier)
-        sentences.append(SubjectUse::tr("Those that use version %1 are at risk once producers switch.").arg(earlier));
-    else
-        sentences.append(SubjectUse::tr("Those that use version %1 keep working.").arg(earlier));
-    if (harmsLater)
-        sentences.append(SubjectUse::tr("Those that move to version %1 are at risk with older messages.").arg(later));
-    sentences.append(SubjectUse::tr("Samsa cannot see which version a group's code uses."));
     return sentences.join(u' ');
 }
 

@@ -25,8 +25,12 @@ struct SubjectReaders {
     QStringList topics = {};
     bool isComplete = false; ///< The cluster has listed all of its groups.
 
-    /// Sentences that name the groups. The flags say whether readers of each version may be harmed.
+    /// Sentences that name the groups. The flags say whether readers of each version may be harmed, and one is set.
     [[nodiscard]] QString describe(int earlier, bool harmsEarlier, int later, bool harmsLater) const;
+    /// The sentence for a subject without known groups.
+    [[nodiscard]] QString whyNoGroups() const;
+    /// Sentences about what Samsa cannot see.
+    [[nodiscard]] QString doubt() const;
 };
 
 class SubjectUse : public QObject {

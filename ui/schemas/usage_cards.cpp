@@ -128,9 +128,8 @@ void UsedByCard::showUsers(const Users& users, const SubjectUse& use) {
         add(u"schemas"_s, u"schemas"_s, subject, tr("Its latest version refers to it"));
     m_table->setRows(rows);
     m_table->setVisible(!rows.isEmpty());
-    m_remark->setText(users.knowsTopics ? tr("No use found. Samsa looks for a topic with the subject's name, and for "
-                                             "schemas that refer to it.")
-                                        : tr("The cluster's topics are not known, because Kafka has not answered."));
+    m_remark->setText(users.knowsTopics ? tr("No topic has its name, and no schema refers to it.")
+                                        : tr("Kafka has not listed its topics yet."));
     m_remark->setVisible(rows.isEmpty() || !users.knowsTopics);
 }
 
