@@ -53,17 +53,17 @@ models::PlainRow connectorRow(const ClusterSession& session, const Connector& co
     using models::CellState;
     const auto quiet = [](const QString& text) { return models::stateCell(text, CellState::Quiet); };
     models::PlainCell state{titleOf(connector.state), static_cast<int>(connector.state), cellStateOf(connector.state)};
-    QString problem = ConnectorActions::hasFailure(connector) ? causeOf(connector.firstTrace()) : QString();
+    const QString problem = ConnectorActions::hasFailure(connector) ? causeOf(connector.firstTrace()) : QString();
     if (connector.staleSinceMs > 0) {
         state.text = ConnectorsPage::tr("Was %1", "a connector's last known state").arg(state.text.toLower());
         state.state = isTrouble(connector.state) ? state.state : CellState::Quiet;
-        if (problem.isEmpty())
-            problem =
-                ConnectorsPage::tr("Not updated since %1").arg(models::format::clock(connector.staleSinceMs, false));
+        state.doubt =
+            ConnectorsPage::tr("Not updated since %1").arg(models::format::clock(connector.staleSinceMs, false));
     }
-    if (const auto doubt = shell::certaintyOfService(session); !doubt.isExact() && problem.isEmpty()) {
+    if (const auto doubt = shell::certaintyOfService(session); !doubt.isExact()) {
         state.state = isTrouble(connector.state) ? state.state : CellState::Quiet;
-        problem = ConnectorsPage::tr("The state may be old, because %1").arg(doubt.reason);
+        if (state.doubt.isEmpty())
+            state.doubt = ConnectorsPage::tr("The state may be old, because %1").arg(doubt.reason);
     }
     const int running = connector.countTasks(State::Running);
     const QString regex = connector.topicsRegex();
@@ -366,11 +366,10 @@ void ConnectorsPage::showState() {
     auto* state = m_stack->state();
     if (sources.isEmpty()) {
         state->showEmpty(tr("No Kafka Connect cluster"),
-                         tr("Enter the address of a Connect worker to see, create and repair its connectors here."),
-                         m_setUp, u"connector"_s);
+                         tr("Enter the address of a Connect worker to manage its connectors."), m_setUp,
+                         u"connector"_s);
     } else if (isDisconnected()) {
-        state->showEmpty(tr("%1 is not connected").arg(m_session->name()),
-                         tr("Connect to see its connectors. Its brokers do not have to answer."),
+        state->showEmpty(tr("%1 is not connected").arg(m_session->name()), tr("Connect to see its connectors."),
                          context().actions().find(shell::kConnectCluster), u"connector"_s);
     } else if (m_count > 0) {
         m_stack->showContent();

@@ -226,8 +226,8 @@ void DetailsPanel::showContent() {
     }
     auto* state = m_stack->state();
     if (!m_several.isEmpty())
-        state->showEmpty(tr("%n connector(s) selected", nullptr, widgets::many(m_several.size())),
-                         tr("An action applies to each one for which it makes sense."), nullptr, u"connector"_s);
+        state->showEmpty(tr("%n connector(s) selected", nullptr, widgets::many(m_several.size())), {}, nullptr,
+                         u"connector"_s);
     else if (m_name.isEmpty())
         state->showEmpty(tr("No connector is selected"), {}, nullptr, u"connector"_s);
     else if (!m_error)

@@ -171,10 +171,9 @@ void OffsetsView::editSinkOffset() {
 }
 
 void OffsetsView::editSourceOffsets() {
-    auto* form = new ChangeForm(tr("Edit the offsets of %1").arg(m_connector.name),
-                                tr("The plugin decides what its partitions and offsets mean. Only the entries that "
-                                   "you change are sent, and an offset of null resets its partition."),
-                                m_flow, this);
+    auto* form = new ChangeForm(
+        tr("Edit the offsets of %1").arg(m_connector.name),
+        tr("Only the entries that you change are sent. An offset of null resets its partition."), m_flow, this);
     const auto shown = selected().isEmpty() ? m_offsets : selected();
     auto* text = new widgets::CodeEditor(widgets::Syntax::Json, form);
     text->setAccessibleName(tr("Offsets as JSON"));

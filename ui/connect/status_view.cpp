@@ -56,7 +56,8 @@ PlainCell lagOfTask(const models::session::Group* group, const Connector& connec
         sum.add(partition.lagFigure());
         hasPartition = true;
     }
-    return models::operations::figureCell(hasPartition ? sum.total() : models::Figure());
+    const auto lag = hasPartition ? sum.total() : models::Figure();
+    return models::doubtedCell(lag, models::format::count(lag.value));
 }
 
 QScrollArea* scrolling(QWidget* content, QWidget* parent) {
@@ -79,17 +80,15 @@ void setOrHide(widgets::PlainLabel* label, const QString& text) {
 QString stateSentence(const Connector& connector) {
     switch (connector.state) {
     case State::Running:
-        return StatusView::tr("Kafka Connect reports that the connector and all of its tasks are running.");
+        return StatusView::tr("All of its tasks are running.");
     case State::Paused:
-        return StatusView::tr("It moves no data until you resume it.");
     case State::Stopped:
-        return StatusView::tr("It has no tasks, and moves no data until you resume it.");
+        return StatusView::tr("It moves no data until you resume it.");
     case State::Unassigned:
-        return StatusView::tr("No worker runs the connector or one of its tasks. A rebalance causes this for a "
-                              "moment. If it lasts, a worker may have left.");
+        return StatusView::tr(
+            "No worker runs it or one of its tasks. If this outlasts a rebalance, a worker may have left.");
     case State::NoTasks:
-        return StatusView::tr("The connector has started no task, so it moves no data. Its settings may match "
-                              "nothing; the worker's log has the details.");
+        return StatusView::tr("It moves no data. Its settings may match nothing; see the worker's log.");
     case State::Starting:
     case State::Restarting:
         return StatusView::tr("Its tasks are not all running yet.");
@@ -104,7 +103,8 @@ PlainCell lagCellOf(const models::session::ClusterSession& session, const Connec
     if (connector.type != ConnectorType::Sink)
         return {{}, -1};
     const auto* group = groupOf(session, connector);
-    return models::operations::figureCell(group != nullptr ? group->lagFigure() : models::Figure());
+    const auto lag = group != nullptr ? group->lagFigure() : models::Figure();
+    return models::doubtedCell(lag, models::format::count(lag.value));
 }
 
 StatusView::StatusView(shell::PageContext& context, models::session::ClusterSession* session, changes::ChangeFlow* flow,
@@ -308,16 +308,14 @@ void StatusView::showSettings() {
     if (m_isDescribed) {
         const auto& config = connector.config;
         const auto& topics = m_details.topics;
-        const auto orDefault = [](const QString& value) { return value.isEmpty() ? tr("Worker's default") : value; };
+        // A setting that the connector leaves to its default has no row.
         shown += {{tr("Topics"), topics.topics.mid(0, 20).join(u", "_s)},
                   {tr("Topic pattern"), topics.regex},
-                  {tr("Value converter"), orDefault(shortClassName(config.value(u"value.converter"_s)))},
+                  {tr("Value converter"), shortClassName(config.value(u"value.converter"_s))},
                   {tr("Transforms"), config.value(u"transforms"_s)},
-                  {tr("Maximum tasks"), config.value(u"tasks.max"_s, u"1"_s)},
-                  {tr("Error tolerance"), config.value(u"errors.tolerance"_s, u"none"_s)}};
-        if (connector.type == ConnectorType::Sink)
-            shown.append(
-                {tr("Dead letter queue"), topics.deadLetterTopic.isEmpty() ? tr("Not set") : topics.deadLetterTopic});
+                  {tr("Maximum tasks"), config.value(u"tasks.max"_s)},
+                  {tr("Error tolerance"), config.value(u"errors.tolerance"_s)},
+                  {tr("Dead letter queue"), topics.deadLetterTopic}};
     }
     shown.removeIf([](const auto& row) { return row.second.isEmpty(); });
     if (std::exchange(m_shownSettings, shown) == shown)
@@ -409,11 +407,9 @@ void StatusView::skipMessage() {
            nullptr, widgets::many(chosen->earlierCount)),
         this);
     connect(this, &QObject::destroyed, dialog, &QObject::deleteLater);
-    auto* advice = new widgets::PlainLabel(
-        tr("To lose nothing else, let the sink take one message at a time. It delivers the earlier ones and fails "
-           "again, exactly on this message. Then skip it, and undo the edit under Activity, because it slows the "
-           "sink."),
-        dialog);
+    auto* advice = new widgets::PlainLabel(tr("To deliver them first, let the sink take one message at a time. When it "
+                                              "fails again, skip this message and undo that edit in History."),
+                                           dialog);
     advice->setWordWrap(true);
     dialog->body()->addWidget(advice);
     const auto choose = [this, dialog](const models::operations::Change& change) {

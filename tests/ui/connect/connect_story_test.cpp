@@ -88,7 +88,7 @@ class ConnectStoryTest : public QObject {
         EVENTUALLY(window.plan());
         window.picture(u"story-skip"_s);
         STEP(window.approve());
-        EVENTUALLY(window.shows(u"all of its tasks are running"_s));
+        EVENTUALLY(window.shows(u"All of its tasks are running"_s));
         window.picture(u"story-repaired"_s);
     }
 
