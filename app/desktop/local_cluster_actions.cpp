@@ -286,11 +286,8 @@ void LocalClusterActions::addBroker(const LocalCluster& cluster) {
 void LocalClusterActions::startRegistry(const LocalCluster& cluster) {
     m_services.local.setRegistry(
         cluster.name, true,
-        reportResult(
-            cluster,
-            cluster.up
-                ? tr("%1 now has a schema registry. Its connection is already set up to use it.").arg(cluster.name)
-                : tr("%1 will start with a schema registry next time").arg(cluster.name)));
+        reportResult(cluster, cluster.up ? tr("%1 now has a schema registry").arg(cluster.name)
+                                         : tr("%1 will start with a schema registry next time").arg(cluster.name)));
 }
 
 void LocalClusterActions::stopRegistry(const LocalCluster& cluster) {

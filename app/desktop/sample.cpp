@@ -36,23 +36,18 @@ bool hasOrders(const models::timeline::Timeline& timeline) {
 QList<SampleStory> sampleStories(const QString& order) {
     return {{u"search"_s,
              Sample::tr("Find one order"),
-             Sample::tr("and see everywhere it went"),
              {{}, u"trace"_s, {}, {{u"text"_s, order}, {u"do"_s, u"run"_s}}}},
             {u"group"_s,
              Sample::tr("See why a group is behind"),
-             Sample::tr("and where it is stuck"),
              {{}, u"groups"_s, kStuckSampleGroup, {}}},
             {u"send"_s,
              Sample::tr("Send a failed message again"),
-             Sample::tr("from the dead letters"),
              {{}, u"deadletters"_s, u"orders"_s, {}}},
             {u"topic"_s,
              Sample::tr("Turn on compaction"),
-             Sample::tr("and see first what it removes"),
              {{}, u"topic-settings"_s, u"customers"_s, {}}},
             {u"access"_s,
              Sample::tr("Give someone read access"),
-             Sample::tr("in one sentence"),
              {{}, u"access"_s, {}, {{u"grant"_s, u"orders"_s}}}}};
 }
 

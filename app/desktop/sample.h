@@ -14,7 +14,6 @@ class StoryProgress;
 struct SampleStory {
     QString icon;
     QString title;
-    QString detail;
     ui::shell::Location place; ///< It has no cluster.
 };
 /// `order` is the ID of the order to find.

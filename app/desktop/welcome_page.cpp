@@ -88,7 +88,7 @@ WelcomePage::WelcomePage(ui::shell::PageContext& context, const models::localclu
     down->addStretch(2);
     down->addWidget(new IconMark(u"beetle"_s, 40, true, m_content), 0, Qt::AlignHCenter);
     addCentered(tr("Welcome to Samsa"), Face::Figure, Ink::Primary);
-    addCentered(tr("A workbench for Apache Kafka. Where would you like to begin?"), Face::Text, Ink::Secondary);
+    addCentered(tr("A workbench for Apache Kafka"), Face::Text, Ink::Secondary);
     down->addSpacing(14);
     m_cards = ui::widgets::cardRow();
     down->addLayout(m_cards);
@@ -122,8 +122,8 @@ QBoxLayout* WelcomePage::addCard(const QString& icon, const QString& title, cons
 }
 
 void WelcomePage::addConnectCard() {
-    auto* body = addCard(u"connector"_s, tr("Connect to a cluster"),
-                         tr("Paste what you have. Samsa fills in the form and tests the connection."));
+    auto* body =
+        addCard(u"connector"_s, tr("Connect to a cluster"), tr("Samsa fills in the form from what you paste."));
     QWidget* card = body->parentWidget();
     auto* box = new ui::connections::PasteBox(card);
     m_box = box;
@@ -153,28 +153,26 @@ void WelcomePage::addConnectCard() {
 }
 
 void WelcomePage::addSampleCard() {
-    auto* body = addCard(u"play"_s, tr("Try the sample"),
-                         tr("A small shop with live orders, on this computer. It has five stories to follow."));
+    auto* body = addCard(u"play"_s, tr("Try the sample"), tr("A small shop with live orders."));
     QWidget* card = body->parentWidget();
     auto* list = new QGridLayout;
     list->setHorizontalSpacing(10);
-    list->setVerticalSpacing(1);
+    list->setVerticalSpacing(10);
+    list->setColumnStretch(1, 1);
     body->addLayout(list);
     int row = 0;
     for (const auto& story : sampleStories()) {
-        list->addWidget(new IconMark(story.icon, 16, false, card), row, 0, 2, 1);
-        list->addWidget(wrappingLabel(story.title, card, Face::Medium, Ink::Primary), row, 1);
-        list->addWidget(wrappingLabel(story.detail, card, Face::Small, Ink::Secondary), row + 1, 1);
-        list->setRowMinimumHeight(row + 2, 7);
-        row += 3;
+        list->addWidget(new IconMark(story.icon, 16, false, card), row, 0);
+        list->addWidget(wrappingLabel(story.title, card, Face::Text, Ink::Primary), row, 1);
+        ++row;
     }
     endCard(body, localAction(this, tr("Start the sample"),
                               [this] { context().actions().find(u"file.startDemo"_s)->trigger(); }));
 }
 
 void WelcomePage::addClusterCard() {
-    auto* body = addCard(u"brokers"_s, tr("Start an empty cluster"),
-                         tr("Brokers on this computer, for your own application. There is nothing to install."));
+    auto* body =
+        addCard(u"brokers"_s, tr("Start an empty cluster"), tr("Brokers on this computer, for your own application."));
     QWidget* card = body->parentWidget();
     auto* form = ui::widgets::formLayout();
     body->addLayout(form);

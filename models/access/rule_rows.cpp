@@ -34,7 +34,6 @@ RuleIndex RuleIndex::of(const QList<client::AclRule>& rules, const KnownNames* k
     for (int i = 0; i < rules.size(); ++i) {
         const auto& rule = rules[i];
         book.keys.append(keyOf(rule));
-        ++book.rulesOfPrincipal[rule.principal];
         if (known != nullptr && ((rule.resource == client::AclResource::Topic && isIdle(rule, topics)) || (rule.resource == client::AclResource::Group && isIdle(rule, groups))))
             book.idle.insert(i);
     }

@@ -14,7 +14,6 @@ struct RuleIndex {
     Evaluator evaluator;
     QStringList keys;  ///< of the rules, by their places
     QSet<int> idle;    ///< rules about a topic or a group that stand for nothing that exists now
-    QHash<QString, int> rulesOfPrincipal;
 
     /// `known` null: what exists is not known, and no rule counts as idle.
     static RuleIndex of(const QList<client::AclRule>& rules, const KnownNames* known,

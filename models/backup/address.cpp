@@ -15,7 +15,7 @@ QStringList Address::words() const {
 
 QList<Parameter> addressParameters(const QList<Parameter>& more) {
     return QList<Parameter>{{.name = u"place"_s,
-                             .help = Text::tr("A folder, or s3://BUCKET/PREFIX. For another service than Amazon's, add "
+                             .help = Text::tr("A folder, or s3://BUCKET/PREFIX. For other providers, add "
                                               "?endpoint=URL."),
                              .positional = true,
                              .required = true,

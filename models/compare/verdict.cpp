@@ -69,8 +69,8 @@ QStringList choiceNotes(const TopicComparison& comparison) {
             Text::tr("%Ln message(s) of %1 have other keys, and were not compared.", nullptr, forPlural(other.skipped))
                 .arg(comparison.other.title));
     if (here.messages.empty() && comparison.here.options.times.isLimited())
-        notes.append(Text::tr("%1 has no message in this period. --other-from and --other-until limit only the other "
-                              "topic.")
+        notes.append(Text::tr("%1 has no message in this period. To set a period for the other topic alone, use "
+                              "--other-from and --other-until.")
                          .arg(comparison.here.title));
     const auto lacksKey = [](const Difference& each) {
         return (each.here ? each.here : each.other)->key == Fingerprint::kNoKey;

@@ -355,7 +355,6 @@ shell::PageHeader AccessPage::header() const {
     const auto& snapshot = m_access->snapshot();
     if (snapshot && m_access->rulesState() != PartState::Off && m_access->rulesState() != PartState::NotAllowed) {
         header.pills.append({tr("%Ln ACL(s)", nullptr, static_cast<int>(snapshot->rules.size()))});
-        header.pills.append({tr("%Ln principal(s)", nullptr, static_cast<int>(m_ruleIndex.rulesOfPrincipal.size()))});
         shell::Location idle = location(), all = idle;
         idle.view[QStringLiteral("only")] = QStringLiteral("idle");
         all.view.remove(QStringLiteral("only"));

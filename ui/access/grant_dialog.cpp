@@ -220,8 +220,7 @@ void GrantDialog::edited() {
         return m_typingPause->start();
     m_typingPause->stop();
     m_createsLogin->hide();
-    showPreview(paragraph(tr("Choose a user or type a new name, and choose a topic. Samsa then shows what is missing. "
-                             "Nothing is changed until you confirm."),
+    showPreview(paragraph(tr("Choose a user and a topic to see what is missing. A new name creates a user."),
                           Ink::Secondary, this));
 }
 

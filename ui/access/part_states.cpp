@@ -72,8 +72,7 @@ bool showPartState(widgets::StateView* view, const models::access::AccessService
 void showNoAuthorizer(widgets::StateView* view, const QString& cluster, QAction* turnOn, QAction* copySettings) {
     view->showEmpty(PartText::tr("%1 has no authorizer").arg(cluster),
                     turnOn != nullptr
-                        ? PartText::tr("Anyone who can connect has full access. Turn on ACLs to give users their own "
-                                       "logins and permissions.")
+                        ? PartText::tr("Anyone who can connect has full access.")
                         : PartText::tr("Anyone who can connect has full access. To use ACLs, add three settings to "
                                        "every broker and controller, and restart them one at a time. Clients keep "
                                        "their access to a topic until it gets its first ACL."),

@@ -184,8 +184,7 @@ void QuestionPanel::tell() {
     m_groupNote->setVisible(!note.text.isEmpty());
     m_sentence->setInk(asked.name.isEmpty() ? theme::Ink::Secondary : theme::Ink::Primary);
     if (asked.name.isEmpty())
-        m_sentence->setText(tr("Enter a name, or a pattern such as orders.*, to see who is allowed to use it. Add a "
-                               "principal to see which ACL decides."));
+        m_sentence->setText(tr("Enter a name or a pattern such as orders.* to see who may use it."));
     else if (!host)
         m_sentence->setText(tr("Check the host: %1.").arg(host.error().why));
     else if (!isAsked() || decision == nullptr)

@@ -16,7 +16,7 @@ using models::client::ScramMechanism;
 UserDialog::UserDialog(const QString& cluster, const models::client::ScramUser& user,
                        const QList<models::client::ScramUser>& taken, QWidget* near)
     : Dialog(user.name.isEmpty() ? tr("Add user") : tr("Change password for %1").arg(user.name),
-             tr("On %1. The user logs in with SCRAM. Grant access with ACLs.").arg(cluster), near)
+             tr("The user logs in to %1 with SCRAM.").arg(cluster), near)
     , m_user(user)
     , m_taken(taken) {
     auto* form = widgets::formLayout();
@@ -58,7 +58,7 @@ UserDialog::UserDialog(const QString& cluster, const models::client::ScramUser& 
     m_problem = new widgets::PlainLabel({}, this, theme::Face::Small, theme::Ink::Bad);
     m_problem->setWordWrap(true);
     body()->addWidget(m_problem);
-    setFooterText(tr("Only a hash of the password is sent. Samsa does not store the password."));
+    setFooterText(tr("Samsa does not store the password."));
     addChoice(tr("Cancel"), theme::ButtonKind::Quiet, [this] { dismiss(); });
     m_do = addChoice(tr("Show the plan"), theme::ButtonKind::Primary, [this] {
         models::client::ScramUpsert credential;

@@ -358,7 +358,7 @@ void BackupsPage::showRemark() {
         sentences.append(
             tr("For deleted topics, choose an earlier point: %1.").arg(models::changes::someOf(point.gone)));
     if (catalog.hasUnfinished && statusCell(m_status, m_place, u"state").json != u"saving"_s)
-        sentences.append(tr("A later backup is running or was interrupted. Running it again continues it."));
+        sentences.append(tr("A later backup has not finished. If it was interrupted, run it again."));
     m_points->setRemark(sentences.join(u' '), isBad       ? theme::Tone::Bad
                                               : isWarning ? theme::Tone::Warn
                                                           : theme::Tone::Neutral);

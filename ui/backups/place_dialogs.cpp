@@ -31,12 +31,11 @@ class PlaceForm : public changes::ChangeForm {
 public:
     PlaceForm(const QString& title, const QString& text, const QString& place, changes::ChangeFlow* flow, QWidget* near)
         : ChangeForm(title, text, flow, near)
-        , m_place(addInput(
-              tr("Folder or bucket"), place,
-              tr("For a bucket, enter s3://BUCKET/PREFIX. For another service than Amazon's, add ?endpoint=URL."),
-              [this](QLineEdit* field) {
-                  return chooserFor({.name = {}, .chooser = Parameter::Chooser::Folder}, field);
-              })) {}
+        , m_place(addInput(tr("Folder or bucket"), place,
+                           tr("For Amazon S3, enter s3://BUCKET/PREFIX. For other providers, add ?endpoint=URL."),
+                           [this](QLineEdit* field) {
+                               return chooserFor({.name = {}, .chooser = Parameter::Chooser::Folder}, field);
+                           })) {}
 
     QLineEdit* addInput(const QString& label, const QString& text, const QString& help,
                         const std::function<QWidget*(QLineEdit*)>& makeCompanion) {
@@ -142,9 +141,7 @@ void askToBackUp(const models::store::BackupNote& last, const QString& passphras
         PlaceForm::tr("Enter names or patterns such as pay*, or * for all topics."), [form](QLineEdit* field) {
             return form->chooserFor({.name = {}, .repeated = true, .completion = Parameter::Names::Topics}, field);
         });
-    form->addPassphrase(
-        passphrase,
-        PlaceForm::tr("Enter one to encrypt the backup. Nobody can read the backup if the passphrase is lost."));
+    form->addPassphrase(passphrase, PlaceForm::tr("It encrypts the backup. If you lose it, the backup is lost too."));
     auto* masks = form->addChoices(
         PlaceForm::tr("Masked topics"),
         {PlaceForm::tr("Not chosen"), PlaceForm::tr("Save them masked"), PlaceForm::tr("Save the originals")});

@@ -52,9 +52,8 @@ private:
 };
 
 PointsCard::PointsCard(const QList<QAction*>& manage, QWidget* parent)
-    : Card(tr("Points in time"), tr("choose one to restore from"), parent)
+    : Card(tr("Points in time"), {}, parent)
     , m_places(new QComboBox(this)) {
-    keepNoteInHead();
     body()->setContentsMargins(14, 8, 14, 10);
     m_places->setAccessibleName(tr("Saved in"));
     m_places->setFixedWidth(theme::scaled(this, 300));

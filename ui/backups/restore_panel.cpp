@@ -179,12 +179,12 @@ void RestorePanel::updateSummary() {
     m_link->setVisible(false);
     m_title->setText(m_topics.isEmpty() ? tr("Restore")
                                         : tr("Restore %Ln topic(s)", nullptr, widgets::many(m_topics.size())));
-    m_summary->setText(m_topics.isEmpty() ? tr("Tick the topics that you want back.")
+    m_summary->setText(m_topics.isEmpty() ? tr("Tick the topics to restore.")
                                           : (isExact ? tr("%1 message(s), %2.", nullptr, many)
                                                      : tr("Up to %1 message(s), %2.", nullptr, many))
                                                 .arg(models::format::count(messages), models::format::bytes(bytes)));
     m_effect->setText(!m_problem.isEmpty() ? m_problem
-                      : m_topics.isEmpty() ? tr("You see a plan before anything changes.")
+                      : m_topics.isEmpty() ? QString()
                       : existing.isEmpty()
                           ? tr("No existing topic is changed.")
                           : tr("Messages are added to the end of %1.").arg(models::changes::someOf(existing)));

@@ -111,7 +111,7 @@ void ConnectionDialog::presentPasted(const QString& text, bool production) {
 }
 
 void ConnectionDialog::presentFound(const QStringList& warnings) {
-    setText(tr("Samsa has filled in the settings. Check the name and the access, and then connect."));
+    setText(tr("Check the name and the access, and then connect."));
     m_box->parentWidget()->hide();
     m_find->setVisible(false);
     m_fields->showChoicesFirst();
@@ -151,7 +151,7 @@ void ConnectionDialog::refresh() {
             foot = tr("Passwords are saved in the vault.");
             break;
         case SecretStorage::Session:
-            foot = tr("Passwords are not saved. They are forgotten when Samsa closes.");
+            foot = tr("Passwords are forgotten when Samsa closes.");
             break;
         }
     }

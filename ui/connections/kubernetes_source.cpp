@@ -37,10 +37,9 @@ void KubernetesSource::makeSearchForm(QWidget* parent) {
     auto* column = new QVBoxLayout(content);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(10);
-    auto* hint = new widgets::PlainLabel(
-        tr("Samsa uses your own kubectl and its login. It finds the clusters of Strimzi and of other charts, and "
-           "reaches their brokers through port-forwards. It changes nothing in Kubernetes."),
-        content, theme::Face::Text, theme::Ink::Secondary);
+    auto* hint =
+        new widgets::PlainLabel(tr("Samsa finds clusters with your kubectl, and changes nothing in Kubernetes."),
+                                content, theme::Face::Text, theme::Ink::Secondary);
     hint->setWordWrap(true);
     column->addWidget(hint);
     auto* form = widgets::formLayout();

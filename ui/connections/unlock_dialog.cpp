@@ -14,10 +14,8 @@ constexpr int kMinutes[] = {5, 15, 60};
 
 UnlockDialog::UnlockDialog(const QString& cluster, bool production, QWidget* near)
     : Dialog(tr("Unlock %1").arg(cluster),
-             production ? tr("This is a production cluster. Until it locks again, you can make changes. Each change "
-                             "shows a plan first and is recorded in History.")
-                        : tr("This connection is read-only. Until it locks again, you can make changes. Each change "
-                             "shows a plan first and is recorded in History."),
+             production ? tr("This is a production cluster. You can make changes until it locks again.")
+                        : tr("This connection is read-only. You can make changes until it locks again."),
              near)
     , m_cluster(cluster) {
     auto* form = widgets::formLayout();

@@ -52,8 +52,7 @@ VaultDialog::VaultDialog(models::secrets::SecretService* secrets, const QString&
     };
     if (m_purpose == Purpose::Make)
         note(theme::Ink::Secondary)
-            ->setText(tr("Samsa stores passwords and keys in a file encrypted with this master password. If you forget "
-                         "it, you must enter them again."));
+            ->setText(tr("It encrypts your saved passwords and keys. If you forget it, you must enter them again."));
     else if (m_purpose == Purpose::Change)
         note(theme::Ink::Secondary)->setText(tr("Older copies of the vault file still open with the old password."));
     m_problem = note(theme::Ink::Bad);

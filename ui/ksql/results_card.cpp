@@ -27,8 +27,7 @@ ResultsCard::ResultsCard(QWidget* parent)
     m_stack->state()->asSecond();
     fill(m_stack);
     showMessage(tr("Nothing has run yet"),
-                tr("Write a statement and press %1, or double-click a stream to query it. A statement that "
-                   "changes something shows its plan first.")
+                tr("Write a statement and press %1, or double-click a stream.")
                     .arg(QKeySequence(Qt::CTRL | Qt::Key_Enter).toString(QKeySequence::NativeText)));
 }
 

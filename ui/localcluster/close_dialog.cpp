@@ -24,8 +24,7 @@ QString runningText(const CloseQuestion& question) {
 }
 
 QString watchingText() {
-    return CloseDialog::tr("Alerts stop when Samsa quits. It can keep watching without its window, and notify you on "
-                           "this desktop.");
+    return CloseDialog::tr("Alerts stop when Samsa quits, unless it keeps watching in the background.");
 }
 
 } // namespace

@@ -94,7 +94,7 @@ void StartClusterDialog::make(const StartOptions& now) {
     m_port->setRange(kPortMin - 1, kPortMax);
     m_port->setSpecialValueText(tr("automatic"));
     m_port->setValue(now.firstPort.value_or(kPortMin - 1));
-    m_port->setToolTip(tr("The other brokers use the next ports. The cluster keeps its ports unless you move it."));
+    m_port->setToolTip(tr("The other brokers use the next ports."));
     m_racks = add(tr("Racks"), new widgets::NumberBox(this));
     m_racks->setRange(0, kBrokersMax);
     m_racks->setSpecialValueText(tr("none"));
@@ -120,9 +120,8 @@ void StartClusterDialog::make(const StartOptions& now) {
         lines.append(key + u'=' + value);
     m_settings->setPlainText(lines.join(u'\n'));
     m_listen = text(tr("Also listen on"), u"172.17.0.1 host.docker.internal"_s,
-                    tr("For containers, virtual machines and other machines. On each line, enter an address of this "
-                       "machine, a space, and the host name that clients connect to. A line with only 127.0.0.1 lets "
-                       "in the other users of this machine."));
+                    tr("For containers and other machines. Each line has an address of this machine and the host name "
+                       "that clients use. 127.0.0.1 alone admits this machine's other users."));
     lines.clear();
     for (const auto& [address, advertise] : now.listen.value_or(QList<Listener>()))
         lines.append(advertise.isEmpty() ? address : address + u' ' + advertise);
@@ -136,13 +135,11 @@ void StartClusterDialog::make(const StartOptions& now) {
     m_kafka->setToolTip(tr("The folder with libs/. Empty: Samsa's own brokers."));
     widgets::setMono(m_kafka);
     m_secure = new QCheckBox(tr("Secure: TLS, users and ACLs"), this);
-    m_secure->setToolTip(tr("The cluster gets its own CA, a certificate and the users admin and alice. This window "
-                            "logs in as admin automatically."));
+    m_secure->setToolTip(tr("The cluster gets its own CA, and the users admin and alice. Samsa logs in as admin."));
     m_secure->setChecked(now.secure);
     m_form->addRow(QString(), m_secure);
     m_registry = new QCheckBox(tr("Schema registry"), this);
-    m_registry->setToolTip(tr("For Avro, Protobuf and JSON Schema. It has a Confluent-compatible API and stores its "
-                              "schemas in the cluster."));
+    m_registry->setToolTip(tr("For Avro, Protobuf and JSON Schema, with Confluent's API."));
     m_registry->setChecked(now.registry.value_or(!m_exists));
     m_form->addRow(QString(), m_registry);
     m_keep = new QCheckBox(tr("Keep running when Samsa is closed"), this);

@@ -223,10 +223,7 @@ void ProfilePage::findValue(const QString& json) {
 }
 
 shell::PageHeader ProfilePage::header() const {
-    shell::PageHeader header{.title = m_place.name};
-    if (m_stack->showsContent() && m_profile.isSample)
-        header.pills.append({tr("sample"), theme::Tone::Info, m_profile.scopeText()});
-    return header;
+    return {.title = m_place.name};
 }
 
 models::Certainty ProfilePage::certainty() const {

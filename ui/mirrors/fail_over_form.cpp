@@ -15,7 +15,7 @@ void openFailOverForm(const models::mirrors::MirrorFlow& mirror, const QStringLi
                       const ClusterChoices& sources, changes::ChangeFlow* flow, QWidget* parent) {
     auto* form = new changes::ChangeForm(
         MirrorsPage::tr("Fail over a group"),
-        MirrorsPage::tr("The group continues on %1 where it stopped on %2. In doubt, it reads messages again.")
+        MirrorsPage::tr("The group continues on %1 where it stopped on %2. It may read some messages twice.")
             .arg(flow->service()->clusterName(), mirror.source),
         flow, parent);
     auto* name = form->addChoices(MirrorsPage::tr("Group"), groups);

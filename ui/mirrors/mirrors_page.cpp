@@ -73,7 +73,7 @@ MirrorsPage::MirrorsPage(shell::PageContext& context, models::session::ClusterSe
                                                            : tr("Nothing matches the filter."));
         m_topicsCard->setNote(!topics.certainty.isExact() ? tr("incomplete: %1").arg(topics.certainty.reason)
                               : topics.missing > 0        ? tr("%n missing on the target", nullptr, topics.missing)
-                                                          : tr("none is missing on the target"));
+                                                          : tr("all are on the target"));
     });
     connect(m_otherQuery, &models::changes::Poller::finished, this, [this] {
         if (const auto& error = m_otherQuery->error())
@@ -235,8 +235,8 @@ QString MirrorsPage::emptyText() const {
     if (const QString note = peersNote(m_content.found); !note.isEmpty())
         return note;
     if (!m_content.found.certainty.isExact())
-        return tr("There may be one, because %1.").arg(m_content.found.certainty.reason);
-    return tr("When MirrorMaker copies to this cluster, its delay and the checkpoints of its groups appear here.");
+        return tr("One may exist unseen, because %1.").arg(m_content.found.certainty.reason);
+    return tr("Mirrors appear here when MirrorMaker copies to this cluster.");
 }
 
 const MirrorFlow* MirrorsPage::selectedFlow() const {
@@ -269,7 +269,7 @@ void MirrorsPage::showSelectedFlow() {
                                 : !mirror->isInbound()              ? tr("Checkpoints are kept on the target.")
                                 : content.certainty.isExact()       ? tr("MirrorMaker has written no checkpoints yet.")
                                                                     : explanation(content.certainty));
-    m_checkpointsCard->setNote(content.certainty.isExact() ? tr("where each group can continue on the target")
+    m_checkpointsCard->setNote(content.certainty.isExact() ? QString()
                                                            : tr("incomplete: %1").arg(content.certainty.reason));
     {
         const QSignalBlocker quiet(m_other);

@@ -216,9 +216,6 @@ void CompareView::showDrift(const Answer& answer, const models::state::Drift& dr
         sentences.append(m_refusal);
     } else if (drift.changes.isEmpty()) {
         m_refusal = tr("There is nothing to apply.");
-        sentences.append(m_refusal);
-    } else {
-        sentences.append(tr("Nothing changes until you apply the file and confirm the plan."));
     }
     if (drift.count(Action::Unlisted) > 0 && !m_prune->isChecked())
         sentences.append(tr("Whatever the file does not list is kept."));

@@ -125,9 +125,8 @@ bool isWholeCluster(const models::state::Scope& scope) {
 } // namespace
 
 Findings Wording::beforeExport(const QString& cluster) {
-    return {{tr("Keep the setup of %1 in a file").arg(cluster),
-             {tr("Save the export in Git. Later, compare a cluster with the file to see what has changed, or apply the "
-                 "file to set up another cluster. An export contains no messages and no passwords.")}}};
+    return {
+        {tr("Keep the setup of %1 in a file").arg(cluster), {tr("An export contains no messages and no passwords.")}}};
 }
 
 Findings Wording::ofExport(const QString& cluster, const ClusterState& state, const models::state::Scope& scope) {
@@ -167,9 +166,7 @@ Findings Wording::ofExport(const QString& cluster, const ClusterState& state, co
 
 Findings Wording::beforeComparison(const QString& cluster, const QString& fileName) {
     return {{fileName.isEmpty() ? tr("Does %1 match your file?").arg(cluster)
-                                : tr("Does %1 match %2?").arg(cluster, fileName),
-             {tr("A comparison shows how the cluster differs from a state file. Nothing changes until you apply the "
-                 "file.")}}};
+                                : tr("Does %1 match %2?").arg(cluster, fileName)}};
 }
 
 Findings Wording::ofDrift(const QString& cluster, const QString& fileName, const models::state::Drift& drift,

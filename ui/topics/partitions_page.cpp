@@ -101,8 +101,7 @@ void PartitionsPage::makeTierCard(QWidget* parent) {
     connect(m_tierPoller, &models::changes::Poller::answered, this, [this](const models::operations::Answer& answer) {
         const auto& section = answer.sections.first();
         m_tiers->setRows(section.table);
-        m_tierCard->setNote(section.certainty.isExact() ? tr("Kafka does not report remote sizes")
-                                                        : section.certainty.reason);
+        m_tierCard->setNote(section.certainty.reason);
     });
     connect(m_tierPoller, &models::changes::Poller::finished, this, [this] {
         if (const auto& error = m_tierPoller->error()) {
@@ -144,7 +143,7 @@ void PartitionsPage::showTopic() {
         return;
     }
     cluster()->wantRetention({shown->name}); // The counts of a compacted topic are upper bounds.
-    QStringList parts{tr("%Ln partition(s)", nullptr, static_cast<int>(shown->partitions.size()))};
+    QStringList parts;
     if (shown->messages >= 0)
         parts << models::qualified(
             tr("%1 message(s)", nullptr, widgets::many(shown->messages)).arg(format::count(shown->messages)),

@@ -189,7 +189,6 @@ private slots:
                                      u"matches no topic"_s, u"only from 10.0.0.1"_s, u"matches no group"_s}));
         QVERIFY(rows[1].decides && !rows[0].decides);
         QCOMPARE(book.idle, QSet<int>({3, 5}));
-        QCOMPARE(book.rulesOfPrincipal.value(u"User:a"_s), 4);
         QVERIFY(RuleIndex::of(rules, nullptr).idle.isEmpty());
     }
 
