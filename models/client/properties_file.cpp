@@ -3,6 +3,7 @@
 #include "embedded-broker/base/jaas.h"
 #include "embedded-broker/base/java_properties.h"
 #include "models/base/engine_errors.h"
+#include "models/base/file_text.h"
 #include "models/base/reason.h"
 #include "models/client/env_settings.h"
 #include "models/client/google_settings.h"
@@ -20,7 +21,6 @@
 #include <QFile>
 #include <QFileInfo>
 #include <QRegularExpression>
-#include <QStringDecoder>
 #include <QUrl>
 
 namespace models::client {
@@ -117,9 +117,7 @@ Result<QString> textOfFile(const QString& path) {
     const QByteArray bytes = file.read(kFileBytesMax + 1);
     if (bytes.size() > kFileBytesMax)
         return fail(ErrorCode::Invalid, path, Reason::tr("this is too large to be client settings"));
-    if (const auto encoding = QStringConverter::encodingForData(bytes); encoding && encoding != QStringConverter::Utf8)
-        return QString(QStringDecoder(*encoding)(bytes)); // PowerShell writes UTF-16.
-    return text(broker::utf8OfProperties({bytes.constData(), static_cast<std::size_t>(bytes.size())}));
+    return decodeSettingsFile(bytes);
 }
 
 /// The registry of a secure local cluster has the users and the CA of its brokers.

@@ -111,12 +111,15 @@ PlainCell flowLagCell(const Figure& lag) {
 
 PlainTable nodeTable(const Graph& graph) {
     const bool hasRates = std::ranges::any_of(graph.nodes, [](const Node& node) { return node.rate >= 0; });
+    // A summary has no sign for a doubt, but a cell has.
+    const bool doubtsLag = std::ranges::any_of(
+        graph.nodes, [](const Node& node) { return node.lag.value >= 0 && !node.lag.certainty.isExact(); });
     PlainTable table{{{.id = u"id"_s, .title = Text::tr("ID"), .shownAtFirst = false},
                       {u"name"_s, Text::tr("Name")},
                       {u"kind"_s, Text::tr("Kind")},
                       {u"summary"_s, Text::tr("Summary")},
                       {.id = u"rate"_s, .title = Text::tr("Rate"), .numeric = true, .shownAtFirst = hasRates},
-                      {.id = u"lag"_s, .title = Text::tr("Lag"), .numeric = true, .shownAtFirst = false},
+                      {.id = u"lag"_s, .title = Text::tr("Lag"), .numeric = true, .shownAtFirst = doubtsLag},
                       {.id = u"severity"_s, .title = Text::tr("Severity"), .shownAtFirst = false},
                       {u"status"_s, Text::tr("Status")},
                       {.id = u"internalTopics"_s, .title = Text::tr("Internal topics"), .shownAtFirst = false}}};

@@ -1,4 +1,5 @@
 // The help of every operation, and the man pages and the bash completion that are made from it.
+#include "app/commands/help.h"
 #include "models/workbench/all_operations.h"
 #include "tests/support/cluster_home.h"
 #include "tests/support/command.h"
@@ -42,6 +43,8 @@ private slots:
         const auto overview = tests::samsa({u"help"_s, u"commands"_s}).out;
         const QStringList commands = offered(u"samsa "_s);
         for (const auto& operation : models::workbench::allOperations().operations()) {
+            if (!app::commands::listedInstead(operation.id).isEmpty())
+                continue;
             QVERIFY2(overview.contains("samsa " + operation.noun().toUtf8()) && commands.contains(operation.noun()),
                      qPrintable(operation.id));
             QVERIFY2(offered(u"samsa %1 "_s.arg(operation.noun())).contains(operation.verb()),

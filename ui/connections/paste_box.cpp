@@ -11,8 +11,8 @@ namespace ui::connections {
 PasteBox::PasteBox(QWidget* parent)
     : QPlainTextEdit(parent) {
     setAccessibleName(tr("Paste anything"));
-    setPlaceholderText(tr("Paste anything: an address, a connection string, or a client.properties, "
-                          "application.yml or .env file. You can also drop a file here."));
+    setPlaceholderText(
+        tr("Paste an address or a connection string, or drop a client.properties, application.yml or .env file."));
     setTabChangesFocus(true);
 }
 

@@ -149,7 +149,7 @@ void ScriptsPage::makeActions() {
                           .explanation = tr("Play random faults that a correct application survives"),
                           .run = [this] { promptForChaos(); }});
     m_fired = addCommand({.id = u"fired"_s,
-                          .text = tr("Edit what fired"),
+                          .text = tr("Edit the last run"),
                           .explanation = tr("Replace the text with a script that repeats the last run"),
                           .run = [this] { showFired(); }});
 }
@@ -157,22 +157,20 @@ void ScriptsPage::makeActions() {
 void ScriptsPage::makeSide(QVBoxLayout* column) {
     auto* run = new widgets::Card(tr("Run"), {}, column->parentWidget());
     run->body()->setContentsMargins(13, 6, 9, 12);
-    run->head()->addWidget(smallButton(m_fired, theme::ButtonKind::Quiet, run));
     m_state = new SpanLabel(run);
     run->body()->addWidget(m_state);
     m_seed = new QLineEdit(run);
     m_seed->setAccessibleName(tr("Seed"));
-    m_seed->setPlaceholderText(tr("a new one for each run"));
+    m_seed->setPlaceholderText(tr("random"));
     auto* seed = new QHBoxLayout;
     seed->addWidget(new widgets::PlainLabel(tr("Seed"), run, theme::Face::Text, theme::Ink::Secondary));
     seed->addWidget(m_seed, 1);
     run->body()->addLayout(seed);
-    m_likeKafka = new QCheckBox(tr("Like Kafka"), run);
+    m_likeKafka = new QCheckBox(tr("Behave like Kafka"), run);
+    m_likeKafka->setToolTip(tr("Failovers are as slow as Kafka's, and a full disk stops a broker. Always on during "
+                               "chaos runs."));
+    m_likeKafka->setAccessibleDescription(m_likeKafka->toolTip());
     run->body()->addWidget(m_likeKafka);
-    auto* kindness = new SpanLabel(run);
-    kindness->setText(tr("Fails over as slowly as Kafka, stops on a full disk, and hides nothing from clients. "
-                         "Run chaos turns it on while it plays."));
-    run->body()->addWidget(kindness);
     connect(m_likeKafka, &QCheckBox::clicked, this, [this](bool on) {
         m_likeKafka->setChecked(!on); // It shows the cluster's state, and follows once that has changed.
         start(actionOf(Kind::LikeKafka, {on ? u"on"_s : u"off"_s}));
@@ -285,7 +283,7 @@ void ScriptsPage::showFired() {
         if (text.trimmed().isEmpty())
             return context().notify({tr("No fault has fired yet."), theme::Tone::Info});
         m_editor->replaceText(text);
-        context().notify({tr("This is what fired. %1 in the editor brings the previous text back.").arg(undoKey()),
+        context().notify({tr("This script repeats the last run. %1 brings the previous text back.").arg(undoKey()),
                           theme::Tone::Info});
     });
 }
@@ -314,15 +312,14 @@ void ScriptsPage::showContent() {
             {{tr("Running with seed %1. ").arg(known().scriptSeed), theme::Face::Strong, theme::Ink::Info},
              {tr("%Ln fault(s) fired so far.", nullptr, widgets::many(known().scriptFired))}});
     } else {
-        m_state->setSpans({{lab().arrivedMs(Part::Faults) > 0 ? tr("No script is running.") : tr("Loading…"),
-                            theme::Face::Text, theme::Ink::Secondary}});
+        m_state->setSpans({});
     }
 }
 
 shell::PageHeader ScriptsPage::header() const {
     shell::PageHeader header{tr("Lab")};
-    header.actions = {m_chaos, m_stop, m_run};
-    header.quiet = {m_chaos};
+    header.actions = {m_fired, m_chaos, m_stop, m_run};
+    header.quiet = {m_fired, m_stop->isEnabled() ? m_chaos : m_stop};
     header.primary = m_run;
     return header;
 }

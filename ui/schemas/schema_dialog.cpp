@@ -99,7 +99,7 @@ QString recognizeSchemaType(const QString& schema) {
 SchemaDialog::SchemaDialog(models::registry::SubjectCatalog* catalog, const Start& start, QWidget* near)
     : Dialog(start.subject.isEmpty() ? tr("New subject")
                                      : tr("New version of %1").arg(models::serdes::safeText(start.subject)),
-             tr("The registry checks the schema as you type. Nothing is registered yet."), near)
+             QString(), near)
     , m_catalog(catalog)
     , m_origin(start) {
     const QString& subject = start.subject;
@@ -127,8 +127,7 @@ SchemaDialog::SchemaDialog(models::registry::SubjectCatalog* catalog, const Star
     form->addRow(tr("Schema"), m_text);
     m_references = new QPlainTextEdit(this);
     m_references->setAccessibleName(tr("References"));
-    m_references->setPlaceholderText(
-        tr("Optional. Type name, subject and version, as in: %1").arg(u"shop.Address address-value 2"_s));
+    m_references->setPlaceholderText(tr("Optional, such as %1").arg(u"shop.Address address-value 2"_s));
     m_references->setToolTip(tr("Schemas this one references, one per line: reference name, subject and version"));
     m_references->setTabChangesFocus(true);
     m_references->setFixedHeight(theme::scaled(this, 48));
@@ -324,8 +323,7 @@ void SchemaDialog::ask() {
         {change.schema.type, m_text->text().toUtf8(), change.schema.references}};
     // The card must not show the verdict on an earlier text while a slow registry checks this one.
     if (isUnchanged())
-        m_changes->showRemark(tr("Add a field or edit the schema. This card then shows what the change does to "
-                                 "readers, and which consumer groups it may break."));
+        m_changes->showRemark(tr("Edit the schema to see what the change does to readers."));
     else if (m_changes != nullptr && hasOtherReferences())
         m_changes->showRemark(tr("Checking…"));
     else if (m_changes != nullptr)

@@ -49,6 +49,8 @@ private:
 };
 
 QString partitionerTitle(Partitioner partitioner) {
+    if (partitioner == Partitioner::KafkaJs)
+        return u"KafkaJS (LegacyPartitioner)"_s;
     return u"%1 (%2)"_s.arg(models::client::nameOf(partitioner), partitioner == Partitioner::Murmur2 ? u"Java"_s
                                                                  : partitioner == Partitioner::Crc32 ? u"librdkafka"_s
                                                                                                      : u"Sarama"_s);
