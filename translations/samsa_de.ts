@@ -668,10 +668,10 @@
     <translation>%1 zeigt die Benutzer nicht</translation></message>
   <message><source>%1 has no authorizer</source>
     <translation>%1 hat keinen Authorizer</translation></message>
+  <message><source>Anyone who can connect has full access.</source>
+    <translation>Wer sich verbinden kann, hat vollen Zugriff.</translation></message>
   <message><source>Anyone who can connect has full access. To use ACLs, add three settings to every broker and controller, and restart them one at a time. Clients keep their access to a topic until it gets its first ACL.</source>
     <translation>Wer sich verbinden kann, hat vollen Zugriff. Um ACLs zu nutzen, ergänzen Sie auf jedem Broker und Controller drei Einstellungen und starten Sie sie nacheinander neu. Clients behalten den Zugriff auf ein Topic, bis es seine erste ACL erhält.</translation></message>
-  <message><source>Anyone who can connect has full access. Turn on ACLs to give users their own logins and permissions.</source>
-    <translation>Wer sich verbinden kann, hat vollen Zugriff. Schalten Sie ACLs ein, um Benutzern eigene Anmeldungen und Rechte zu geben.</translation></message>
   <message><source>As of %1. Could not refresh: %2</source>
     <translation>Stand: %1. Aktualisieren fehlgeschlagen: %2</translation></message>
   <message><source>Could not load the ACLs</source>
@@ -789,8 +789,6 @@
     <translation>Seitdem wieder normal.</translation></message>
   <message><source>Before that, it got about %1.</source>
     <translation>Davor erhielt es etwa %1.</translation></message>
-  <message><source>Before that, the group had another problem from %1 on.</source>
-    <translation>Davor hatte die Gruppe ab %1 ein anderes Problem.</translation></message>
   <message><source>Both members were replaced</source>
     <translation>Beide Mitglieder wurden ersetzt</translation></message>
   <message><source>By default it shows the last 24 hours. It counts offsets by message timestamp, so Samsa need not have been running. A step says why it is approximate or unknown, and an unknown one is null. A terminal shows a chart, and a pipe gets a table.</source>
@@ -815,6 +813,8 @@
     <translation>Gruppe %1</translation></message>
   <message><source>Group %1 in topic %2</source>
     <translation>Gruppe %1 im Topic %2</translation></message>
+  <message><source>It followed another problem, which began at %1.</source>
+    <translation>Es folgte auf ein anderes Problem (Beginn: %1).</translation></message>
   <message><source>It is recovering.</source>
     <translation>Die Gruppe erholt sich.</translation></message>
   <message><source>It was %1.</source>
@@ -943,6 +943,8 @@
     <translation>Die Gruppe.</translation></message>
   <message><source>The hatched time is unknown, because %1.</source>
     <translation>Die schraffierte Zeit ist unbekannt. Grund: %1.</translation></message>
+  <message><source>The instance IDs stayed the same, and the client IDs changed.</source>
+    <translation>Die Instanz-IDs blieben gleich, und die Client-IDs änderten sich.</translation></message>
   <message><source>The lag</source>
     <translation>Der Lag</translation></message>
   <message><source>The lag grew in %1.</source>
@@ -1051,8 +1053,6 @@
     <translation>dem Überspringen von Nachrichten</translation></message>
   <message><source>new members joined</source>
     <translation>dem Beitritt neuer Mitglieder</translation></message>
-  <message><source>none a week earlier</source>
-    <translation>keine in der Vorwoche</translation></message>
   <message><source>one message every %1</source>
     <translation>eine Nachricht alle %1</translation></message>
   <message><source>only a part of the step is known</source>
@@ -1099,6 +1099,17 @@
     <translation>ungelesene Nachrichten waren bis dahin womöglich gelöscht</translation></message>
   <message><source>written</source>
     <translation>geschrieben</translation></message>
+</context>
+<context>
+  <name>ActivityText</name>
+  <message><source>Newest timestamp</source>
+    <translation>Neuester Zeitstempel</translation></message>
+  <message><source>Not every partition's newest message is known.</source>
+    <translation>Die neueste Nachricht ist nicht für jede Partition bekannt.</translation></message>
+  <message><source>Retention</source>
+    <translation>Retention</translation></message>
+  <message><source>no time limit</source>
+    <translation>unbefristet</translation></message>
 </context>
 <context>
   <name>Alerts</name>
@@ -1480,6 +1491,8 @@
     <translation>Gruppenstatus</translation></message>
   <message><source>Internal topics</source>
     <translation>Interne Topics</translation></message>
+  <message><source>It may not belong to this application, because %1.</source>
+    <translation>Es gehört möglicherweise nicht zu dieser Anwendung. Grund: %1.</translation></message>
   <message><source>Java's client always verifies certificates, so it needs the brokers' CA.</source>
     <translation>Der Java-Client prüft Zertifikate immer und braucht daher die CA der Broker.</translation></message>
   <message><source>KAFKA_KEYSTORE_FILE is one PEM file with the client's key, in PKCS#8, and its certificate.</source>
@@ -1488,8 +1501,6 @@
     <translation>Kafka-Clients ab 4.0 brauchen den Token-Endpunkt in der System-Property %1.</translation></message>
   <message><source>Kind</source>
     <translation>Art</translation></message>
-  <message><source>Known only for exactly-once applications</source>
-    <translation>Nur bei Exactly-once-Anwendungen bekannt</translation></message>
   <message><source>Known since</source>
     <translation>Bekannt seit</translation></message>
   <message><source>Lag</source>
@@ -1689,8 +1700,6 @@
 </context>
 <context>
   <name>Attempt</name>
-  <message><source>%1-%2 at offset %3</source>
-    <translation>%1-%2 bei Offset %3</translation></message>
   <message><source>request to the cluster</source>
     <translation>Anfrage an den Cluster</translation></message>
 </context>
@@ -1839,8 +1848,8 @@
     <translation>Vorher wird eine Kopie der Nachrichten auf diesem Computer aufbewahrt.</translation></message>
   <message><source>A file of %1 is damaged.</source>
     <translation>Eine Datei von %1 ist beschädigt.</translation></message>
-  <message><source>A folder, or s3://BUCKET/PREFIX. For another service than Amazon's, add ?endpoint=URL.</source>
-    <translation>Ein Ordner oder s3://BUCKET/PREFIX. Hängen Sie für einen anderen Dienst als den von Amazon ?endpoint=URL an.</translation></message>
+  <message><source>A folder, or s3://BUCKET/PREFIX. For other providers, add ?endpoint=URL.</source>
+    <translation>Ein Ordner oder s3://BUCKET/PREFIX. Hängen Sie für andere Anbieter ?endpoint=URL an.</translation></message>
   <message><source>A later backup is running or was interrupted. Running it again continues it.</source>
     <translation>Eine spätere Sicherung läuft oder wurde unterbrochen. Ein erneuter Start setzt sie fort.</translation></message>
   <message><source>A partition that turns out to be compacted or rewound is saved again.</source>
@@ -2652,8 +2661,8 @@
     <translation>Eine Sicherung lässt sich in jedem Cluster wiederherstellen oder als lokaler Cluster öffnen.</translation></message>
   <message><source>A backup is being verified</source>
     <translation>Eine Sicherung wird gerade geprüft</translation></message>
-  <message><source>A later backup is running or was interrupted. Running it again continues it.</source>
-    <translation>Eine spätere Sicherung läuft oder wurde unterbrochen. Ein erneuter Start setzt sie fort.</translation></message>
+  <message><source>A later backup has not finished. If it was interrupted, run it again.</source>
+    <translation>Eine spätere Sicherung ist nicht abgeschlossen. Falls sie unterbrochen wurde, starten Sie sie erneut.</translation></message>
   <message><source>A point in time appears when a backup has finished.</source>
     <translation>Ein Sicherungspunkt erscheint, sobald eine Sicherung abgeschlossen ist.</translation></message>
   <message><source>Back up…</source>
@@ -2801,10 +2810,12 @@
     <translation>Keine Gruppe liest %1.</translation></message>
   <message><source>Nothing can be sent with these settings.</source>
     <translation>Mit diesen Einstellungen lässt sich nichts senden.</translation></message>
-  <message><source>Samsa did not record their offsets, so it cannot say which groups have read them. The topic's Activity tab shows each group's progress.</source>
-    <translation>Samsa hat ihre Offsets nicht festgehalten und kann daher nicht sagen, welche Gruppen sie gelesen haben. Der Tab „Aktivität“ des Topics zeigt, wie weit jede Gruppe ist.</translation></message>
+  <message><source>Samsa cannot say which groups have read them, because it did not record their offsets.</source>
+    <translation>Samsa kann nicht sagen, welche Gruppen sie gelesen haben, weil es die Offsets der Nachrichten nicht festgehalten hat.</translation></message>
   <message><source>Samsa does not know yet which groups have read this topic.</source>
     <translation>Samsa weiß noch nicht, welche Gruppen dieses Topic gelesen haben.</translation></message>
+  <message><source>Sending %1 took %2.</source>
+    <translation>Das Senden von %1 dauerte %2.</translation></message>
   <message><source>Some groups may be missing, because %1.</source>
     <translation>Einige Gruppen können fehlen. Grund: %1.</translation></message>
   <message><source>The cluster does not list this group.</source>
@@ -3162,6 +3173,10 @@
     <translation>Schließen</translation></message>
   <message><source>Copy</source>
     <translation>Kopieren</translation></message>
+  <message><source>Copy them now. Samsa will not show the new password again.</source>
+    <translation>Kopieren Sie die Einstellungen jetzt. Samsa zeigt das neue Passwort nicht noch einmal an.</translation></message>
+  <message><source>If these servers do not accept SCRAM logins, use a listener that does.</source>
+    <translation>Falls diese Server keine SCRAM-Anmeldungen annehmen, verwenden Sie einen Listener, der das tut.</translation></message>
   <message><source>Java</source>
     <translation>Java</translation></message>
   <message><source>No listener of this cluster accepts SCRAM logins, so these settings cannot work yet.</source>
@@ -3170,10 +3185,6 @@
     <translation>Samsa speichert das Passwort des Benutzers nicht. Setzen Sie es anstelle von %1 ein.</translation></message>
   <message><source>These addresses belong to the listener that accepts logins.</source>
     <translation>Diese Adressen gehören zu dem Listener, der Anmeldungen annimmt.</translation></message>
-  <message><source>These are the servers of Samsa's own connection. If they do not accept SCRAM logins, replace them with those of a listener that does.</source>
-    <translation>Dies sind die Server von Samsas eigener Verbindung. Nehmen sie keine SCRAM-Anmeldungen an, ersetzen Sie sie durch die eines Listeners, der das tut.</translation></message>
-  <message><source>They contain the new password. Copy them now: Samsa does not store it or show it again.</source>
-    <translation>Sie enthalten das neue Passwort. Kopieren Sie sie jetzt: Samsa speichert es nicht und zeigt es nicht noch einmal.</translation></message>
   <message><source>librdkafka, kcat</source>
     <translation>librdkafka, kcat</translation></message>
   <message><source>the client settings</source>
@@ -3225,8 +3236,8 @@
     <translation>Er benötigt ein Passwort.</translation></message>
   <message><source>It refuses the login.</source>
     <translation>Er lehnt die Anmeldung ab.</translation></message>
-  <message><source>Its connection's settings are not valid.</source>
-    <translation>Die Einstellungen seiner Verbindung sind ungültig.</translation></message>
+  <message><source>Its connection settings are invalid.</source>
+    <translation>Seine Verbindungseinstellungen sind ungültig.</translation></message>
   <message><source>Its password is in the locked vault.</source>
     <translation>Sein Passwort liegt im gesperrten Tresor.</translation></message>
   <message><source>Local</source>
@@ -3247,10 +3258,10 @@
     <translation>Samsa kann keine sichere Verbindung zu ihm herstellen.</translation></message>
   <message><source>Samsa is connecting to it.</source>
     <translation>Samsa verbindet sich mit ihm.</translation></message>
-  <message><source>Samsa is still checking, and has found no problem so far.</source>
-    <translation>Samsa prüft noch und hat bisher kein Problem gefunden.</translation></message>
   <message><source>Start</source>
     <translation>Starten</translation></message>
+  <message><source>Still checking for problems…</source>
+    <translation>Suche nach Problemen läuft noch…</translation></message>
   <message><source>Stopped group</source>
     <translation>Gestoppte Gruppe</translation></message>
   <message><source>The last review was on %1.</source>
@@ -3474,8 +3485,6 @@
     <translation>Es wurde kein Key mit mehreren Nachrichten gefunden.</translation></message>
   <message><source>Not all of the topic was read (%1), so it is unknown when messages are removed.</source>
     <translation>Das Topic wurde nicht ganz gelesen (%1), daher ist unbekannt, wann Nachrichten entfernt werden.</translation></message>
-  <message><source>Nothing was changed: samsa topic set applies settings.</source>
-    <translation>Es wurde nichts geändert: samsa topic set wendet Einstellungen an.</translation></message>
   <message><source>Partition</source>
     <translation>Partition</translation></message>
   <message><source>Retention can permanently delete up to %1 at any time.</source>
@@ -3549,8 +3558,8 @@
     <translation>%1 geändert</translation></message>
   <message><source>%1 differs from %2: %3.</source>
     <translation>%1 unterscheidet sich von %2: %3.</translation></message>
-  <message><source>%1 has no message in this period. --other-from and --other-until limit only the other topic.</source>
-    <translation>%1 hat in diesem Zeitraum keine Nachricht. --other-from und --other-until begrenzen nur das andere Topic.</translation></message>
+  <message><source>%1 has no message in this period. To set a period for the other topic alone, use --other-from and --other-until.</source>
+    <translation>%1 hat in diesem Zeitraum keine Nachricht. Einen Zeitraum nur für das andere Topic legen Sie mit --other-from und --other-until fest.</translation></message>
   <message><source>%1 is the same as %2 after masking: %3.</source>
     <translation>%1 stimmt nach der Maskierung mit %2 überein: %3.</translation></message>
   <message><source>%1 is the same as %2: %3.</source>
@@ -3770,12 +3779,14 @@
     <translation>%1 Werte</translation></message>
   <message><source>%1, from message %2</source>
     <translation>%1, ab Nachricht %2</translation></message>
+  <message><source>%1. To send binary data, use samsa topic send --value-file</source>
+    <translation>%1. Binärdaten senden Sie mit samsa topic send --value-file</translation></message>
+  <message><source>%1. To send its bytes as they are, choose the format Base64 first</source>
+    <translation>%1. Um die Bytes unverändert zu senden, wählen Sie zuerst das Format Base64</translation></message>
   <message><source>--%1 %2 cannot be combined with the options of a schema</source>
     <translation>--%1 %2 kann nicht mit den Optionen eines Schemas kombiniert werden</translation></message>
   <message><source>--%1 must be a whole number from %2 to %3</source>
     <translation>--%1 muss eine ganze Zahl von %2 bis %3 sein</translation></message>
-  <message><source>--%1 takes text; to send binary data, use samsa topic send --value-file</source>
-    <translation>--%1 nimmt Text; Binärdaten senden Sie mit samsa topic send --value-file</translation></message>
   <message><source>--input cannot be combined with --generate or --format base64; use --value-file</source>
     <translation>--input kann nicht mit --generate oder --format base64 kombiniert werden; verwenden Sie --value-file</translation></message>
   <message><source>--skip passes over all of the input, so there is nothing to send</source>
@@ -3912,22 +3923,18 @@
     <translation>Partitionen %1</translation></message>
   <message><source>Pass over this many messages of the seed or the input, to continue an earlier run.</source>
     <translation>So viele Nachrichten des Seeds oder der Eingabe überspringen, um einen früheren Lauf fortzusetzen.</translation></message>
+  <message><source>Samsa assumes %1, like Java’s producer.</source>
+    <translation>Samsa geht von %1 aus, wie beim Java-Producer.</translation></message>
   <message><source>Samsa cannot make up a value that meets this rule. Write that field yourself.</source>
     <translation>Samsa kann keinen Wert erzeugen, der diese Regel erfüllt. Schreiben Sie dieses Feld selbst.</translation></message>
   <message><source>Samsa could not note the deletion, so it cannot confirm it later.</source>
     <translation>Samsa konnte die Löschung nicht vermerken und kann sie daher später nicht bestätigen.</translation></message>
   <message><source>Samsa has not read all of the topic, so the key may have values in another partition.</source>
     <translation>Samsa hat nicht das ganze Topic gelesen, daher kann der Key Werte in einer anderen Partition haben.</translation></message>
-  <message><source>Samsa hashes the key with %1, as you have chosen.</source>
-    <translation>Samsa hasht den Key mit %1, wie von Ihnen gewählt.</translation></message>
+  <message><source>Samsa hashes the key with %1, but no known partitioner explains this topic’s keys.</source>
+    <translation>Samsa hasht den Key mit %1, aber kein bekannter Partitioner passt zu den Keys dieses Topics.</translation></message>
   <message><source>Samsa hashes the key with %1, but this topic’s producers use %2.</source>
     <translation>Samsa hasht den Key mit %1, aber die Producer dieses Topics verwenden %2.</translation></message>
-  <message><source>Samsa hashes the key with %1, like Java’s producer. It has seen too few keys to tell what this topic’s producers use.</source>
-    <translation>Samsa hasht den Key mit %1, wie der Java-Producer. Samsa hat zu wenige Keys gesehen, um zu erkennen, was die Producer dieses Topics verwenden.</translation></message>
-  <message><source>Samsa hashes the key with %1, like this topic’s producers. It checked %2 of their keys.</source>
-    <translation>Samsa hasht den Key mit %1, wie die Producer dieses Topics. Geprüft wurden %2 ihrer Keys.</translation></message>
-  <message><source>Samsa hashes the key with %1. No known partitioner explains the %2 keys that it checked.</source>
-    <translation>Samsa hasht den Key mit %1. Kein bekannter Partitioner passt zu den %2 geprüften Keys.</translation></message>
   <message><source>Send %1 messages</source>
     <translation>%1 Nachrichten senden</translation></message>
   <message><source>Send a null key with made-up values or with a template.</source>
@@ -3986,8 +3993,6 @@
     <translation>Der Key hat frühere Werte in %1. Consumer lesen diese Nachricht möglicherweise vor ihnen.</translation></message>
   <message><source>The key has earlier values in %1. This message will not replace them.</source>
     <translation>Der Key hat frühere Werte in %1. Diese Nachricht ersetzt sie nicht.</translation></message>
-  <message><source>The key has no earlier values.</source>
-    <translation>Der Key hat keine früheren Werte.</translation></message>
   <message><source>The key is taken from %1, but the value has no such field.</source>
     <translation>Der Key wird aus %1 genommen, aber der Wert hat kein solches Feld.</translation></message>
   <message><source>The key keeps its value in %1.</source>
@@ -4020,16 +4025,12 @@
     <translation>Die Partition. Ohne Angabe entscheidet der Key.</translation></message>
   <message><source>The placeholders add up to more than 100 MB. Make them smaller.</source>
     <translation>Die Platzhalter ergeben zusammen mehr als 100 MB. Verkleinern Sie sie.</translation></message>
-  <message><source>The producer chooses the partition.</source>
-    <translation>Der Producer wählt die Partition.</translation></message>
   <message><source>The rate cannot be negative.</source>
     <translation>Die Rate darf nicht negativ sein.</translation></message>
   <message><source>The schema is not loaded yet.</source>
     <translation>Das Schema ist noch nicht geladen.</translation></message>
   <message><source>The text is empty, but it must be JSON.</source>
     <translation>Der Text ist leer, muss aber JSON sein.</translation></message>
-  <message><source>The topic has only one partition.</source>
-    <translation>Das Topic hat nur eine Partition.</translation></message>
   <message><source>The topic.</source>
     <translation>Das Topic.</translation></message>
   <message><source>The topic. A template has its own.</source>
@@ -4050,8 +4051,6 @@
     <translation>Das ist kein gültiges Base64.</translation></message>
   <message><source>This is the first of %1 messages.</source>
     <translation>Dies ist die erste von %1 Nachrichten.</translation></message>
-  <message><source>This partition is chosen, so Samsa does not hash the key.</source>
-    <translation>Diese Partition ist fest gewählt, daher hasht Samsa den Key nicht.</translation></message>
   <message><source>This placeholder does not end with }}.</source>
     <translation>Dieser Platzhalter endet nicht mit }}.</translation></message>
   <message><source>To send two braces, write {{{{.</source>
@@ -4068,8 +4067,6 @@
     <translation>Wo der Key gespeichert ist</translation></message>
   <message><source>With the field's decimal places</source>
     <translation>Mit den Dezimalstellen des Felds</translation></message>
-  <message><source>Without a key, the producer chooses the partition.</source>
-    <translation>Ohne Key wählt der Producer die Partition.</translation></message>
   <message><source>Write it like %1.</source>
     <translation>Schreiben Sie ihn wie %1.</translation></message>
   <message><source>a command cannot take the key from an edited message; save it and use samsa saved run</source>
@@ -4126,8 +4123,6 @@
     <translation>es ist keine reguläre Datei</translation></message>
   <message><source>it is not base64</source>
     <translation>sie ist nicht Base64-kodiert</translation></message>
-  <message><source>it is not text. To send its bytes as they are, choose the format Base64 first</source>
-    <translation>sie ist kein Text. Um ihre Bytes unverändert zu senden, wählen Sie zuerst das Format Base64</translation></message>
   <message><source>it looks like a tombstone whose key contains the separator, and would overwrite another key. Choose a separator that no key contains. To split each line at its first separator, add --format text</source>
     <translation>sie sieht aus wie ein Tombstone, dessen Key das Trennzeichen enthält, und würde einen anderen Key überschreiben. Wählen Sie ein Trennzeichen, das in keinem Key vorkommt. Um jede Zeile am ersten Trennzeichen zu teilen, ergänzen Sie --format text</translation></message>
   <message><source>key</source>
@@ -6597,6 +6592,8 @@
     <translation>Der nächste Lauf der Gruppe ist überfällig.</translation></message>
   <message><source>The group's offsets were reset, so it is reading messages again.</source>
     <translation>Die Offsets der Gruppe wurden zurückgesetzt, daher liest sie Nachrichten erneut.</translation></message>
+  <message><source>The group's offsets were reset.</source>
+    <translation>Die Offsets der Gruppe wurden zurückgesetzt.</translation></message>
   <message><source>The hot partition gets %1, and a typical one gets %2. Its member, %3, reads %4 in total.</source>
     <translation>Die heiße Partition erhält %1, eine typische %2. Ihr Mitglied %3 liest insgesamt %4.</translation></message>
   <message><source>The lag comes in waves, and the group catches up between them.</source>
@@ -6713,6 +6710,8 @@
     <translation>nicht dringend</translation></message>
   <message><source>nothing committed</source>
     <translation>nichts committet</translation></message>
+  <message><source>offset reset</source>
+    <translation>Offsets zurückgesetzt</translation></message>
   <message><source>one message left</source>
     <translation>eine Nachricht übrig</translation></message>
   <message><source>open transaction</source>
@@ -6721,8 +6720,6 @@
     <translation>hinter dem Ende</translation></message>
   <message><source>read periodically</source>
     <translation>periodisch gelesen</translation></message>
-  <message><source>reading again</source>
-    <translation>liest erneut</translation></message>
   <message><source>rebalancing</source>
     <translation>Rebalancing</translation></message>
   <message><source>recovering</source>
@@ -8591,8 +8588,8 @@
     <translation>die Transaktions-ID „%1“ gibt es nicht; %2</translation></message>
   <message><source>there was too much traffic</source>
     <translation>es gab zu viel Traffic</translation></message>
-  <message><source>this is not text; save the script as UTF-8</source>
-    <translation>das ist kein Text; speichern Sie das Skript als UTF-8</translation></message>
+  <message><source>this is not UTF-8 text; save the script as UTF-8</source>
+    <translation>das ist kein UTF-8-Text; speichern Sie das Skript als UTF-8</translation></message>
   <message><source>this needs Samsa's engine, and the cluster runs Apache Kafka</source>
     <translation>das erfordert Samsas Engine, aber der Cluster läuft mit Apache Kafka</translation></message>
   <message><source>to %1</source>
@@ -8702,7 +8699,7 @@
     <translation>Der Key hat in %1 einen Wert, auf den kein Tombstone folgt.</translation></message>
   <message><source>The key's old values are still readable. This tombstone can close the active segment, so that compaction reaches the earlier one.</source>
     <translation>Die alten Werte des Keys sind noch lesbar. Dieser Tombstone kann das aktive Segment schließen, sodass die Compaction den früheren erreicht.</translation></message>
-  <message><source>The old values stay readable for ever, because the topic has no retention limit.</source>
+  <message><source>The old values stay readable forever, because the topic has no retention limit.</source>
     <translation>Die alten Werte bleiben für immer lesbar, weil die Retention des Topics unbegrenzt ist.</translation></message>
   <message><source>The old values stay readable until %1 at least, unless retention.bytes deletes them.</source>
     <translation>Die alten Werte bleiben mindestens bis %1 lesbar, sofern retention.bytes sie nicht löscht.</translation></message>
@@ -9263,6 +9260,8 @@
     <translation>Consumer-Gruppe</translation></message>
   <message><source>Dead letters</source>
     <translation>Dead Letters</translation></message>
+  <message><source>Delay: %1</source>
+    <translation>Verzögerung: %1</translation></message>
   <message><source>Edges</source>
     <translation>Kanten</translation></message>
   <message><source>Evidence</source>
@@ -9315,8 +9314,6 @@
     <translation>Spiegelung nach %1</translation></message>
   <message><source>MirrorMaker 2</source>
     <translation>MirrorMaker 2</translation></message>
-  <message><source>MirrorMaker 2, %1 behind</source>
-    <translation>MirrorMaker 2, %1 im Rückstand</translation></message>
   <message><source>MirrorMaker 2, delay unknown</source>
     <translation>MirrorMaker 2, Verzögerung unbekannt</translation></message>
   <message><source>MirrorMaker's own topics show that it copies %1.</source>
@@ -10103,8 +10100,6 @@
     <translation>eine ID darf höchstens %1 Zeichen haben; schreiben Sie jede ID in eine eigene Zeile</translation></message>
   <message><source>it has no IDs</source>
     <translation>die Liste enthält keine IDs</translation></message>
-  <message><source>it is not UTF-8 text; save it as text or CSV in UTF-8</source>
-    <translation>die Liste ist kein UTF-8-Text; speichern Sie sie als Text oder CSV in UTF-8</translation></message>
   <message><source>standard input</source>
     <translation>Standardeingabe</translation></message>
   <message><source>the list has several columns; use only the column with the IDs</source>
@@ -11103,8 +11098,8 @@
     <translation>Die Broker starten neu, offene Transaktionen werden abgebrochen, und Gruppen führen ein Rebalancing durch.</translation></message>
   <message><source>The check-up has not seen enough to say anything.</source>
     <translation>Die Diagnose hat noch nicht genug gesehen, um etwas zu sagen.</translation></message>
-  <message><source>The check-up has watched since %1. Brokers see what was delivered, not what was processed.</source>
-    <translation>Die Diagnose beobachtet seit %1. Broker sehen, was zugestellt wurde, nicht, was verarbeitet wurde.</translation></message>
+  <message><source>The check-up has watched since %1.</source>
+    <translation>Die Diagnose beobachtet seit %1.</translation></message>
   <message><source>The clients of %1 could not be checked. Some of them may need a restart.</source>
     <translation>Die Clients von %1 konnten nicht geprüft werden. Einige müssen möglicherweise neu gestartet werden.</translation></message>
   <message><source>The clock only goes forward.</source>
@@ -11651,6 +11646,10 @@
     <translation>%1 bis %2 Leader pro Broker</translation></message>
   <message><source>%1 to %2 per broker</source>
     <translation>%1 bis %2 pro Broker</translation></message>
+  <message><source>%1 transactions are hanging</source>
+    <translation>%1 Transaktionen hängen</translation></message>
+  <message><source>%1 transactions are open</source>
+    <translation>%1 Transaktionen sind offen</translation></message>
   <message><source>%1 will span fewer racks.</source>
     <translation>Danach auf weniger Racks verteilt: %1.</translation></message>
   <message><source>%1, from offset %2</source>
@@ -11659,8 +11658,6 @@
     <translation>%1, überfällig</translation></message>
   <message><source>%1; overrides %2 for %3</source>
     <translation>%1; hat Vorrang vor %2 (%3)</translation></message>
-  <message><source>%1; some disks are unknown</source>
-    <translation>%1; einige Datenträger sind unbekannt</translation></message>
   <message><source>%1; use a login that may describe all topics, or name the topics to move</source>
     <translation>%1; verwenden Sie eine Anmeldung mit Describe auf allen Topics, oder nennen Sie die zu verschiebenden Topics</translation></message>
   <message numerus="yes"><source>%Ln move(s) not started</source>
@@ -11705,6 +11702,8 @@
     <translation>Ein Koordinator auf Broker %1 konnte nicht geprüft werden (%2).</translation></message>
   <message><source>A coordinator on broker %1 is out of service (%2). The broker's log says why.</source>
     <translation>Ein Koordinator auf Broker %1 ist außer Betrieb (%2). Der Grund steht im Log des Brokers.</translation></message>
+  <message><source>A hanging transaction blocks read_committed consumers until you abort it.</source>
+    <translation>Eine hängende Transaktion blockiert Consumer mit read_committed, bis Sie sie abbrechen.</translation></message>
   <message><source>A move cannot finish while its partitions grow faster than the throttle.</source>
     <translation>Eine Verschiebung kann nicht enden, solange ihre Partitionen schneller wachsen, als die Drosselung erlaubt.</translation></message>
   <message><source>A partition and its brokers, as in orders-0=2,3.</source>
@@ -11713,6 +11712,10 @@
     <translation>Eine Quota für eine IP-Adresse kann nicht zugleich einen Benutzer oder eine Client-ID nennen.</translation></message>
   <message><source>A rack whose brokers would all stop.</source>
     <translation>Ein Rack, dessen Broker alle stoppen würden.</translation></message>
+  <message><source>A transaction is hanging</source>
+    <translation>Eine Transaktion hängt</translation></message>
+  <message><source>A transaction may be hanging</source>
+    <translation>Möglicherweise hängt eine Transaktion</translation></message>
   <message><source>Abort an open or hanging transaction</source>
     <translation>Offene oder hängende Transaktion abbrechen</translation></message>
   <message><source>Abort hanging transaction</source>
@@ -12027,6 +12030,8 @@
     <translation>Es wird keine weitere Verschiebung gestartet.</translation></message>
   <message><source>No idempotent or transactional producer was found.</source>
     <translation>Es wurde kein idempotenter oder transaktionaler Producer gefunden.</translation></message>
+  <message><source>No open transaction was found</source>
+    <translation>Keine offene Transaktion gefunden</translation></message>
   <message><source>No open transaction was found.</source>
     <translation>Es wurde keine offene Transaktion gefunden.</translation></message>
   <message><source>No other partition is moving.</source>
@@ -12041,6 +12046,8 @@
     <translation>Es sind keine Quotas gesetzt.</translation></message>
   <message><source>No replica is out of sync.</source>
     <translation>Alle Replikate sind synchron.</translation></message>
+  <message><source>No transaction is open</source>
+    <translation>Keine Transaktion ist offen</translation></message>
   <message><source>Nobody else changes the throttles of these brokers.</source>
     <translation>Niemand sonst ändert die Drosselungen dieser Broker.</translation></message>
   <message><source>Node</source>
@@ -12049,8 +12056,6 @@
     <translation>Knoten %1</translation></message>
   <message><source>None</source><comment>no controller</comment>
     <translation>Keiner</translation></message>
-  <message><source>None</source><comment>no settings differ</comment>
-    <translation>Keine</translation></message>
   <message><source>None was found, but the list may be incomplete.</source>
     <translation>Es wurde keine gefunden, aber die Liste ist möglicherweise unvollständig.</translation></message>
   <message><source>None was found.</source>
@@ -12065,6 +12070,8 @@
     <translation>Offline</translation></message>
   <message><source>Offline partitions</source>
     <translation>Offline-Partitionen</translation></message>
+  <message><source>One transaction is open</source>
+    <translation>Eine Transaktion ist offen</translation></message>
   <message><source>Online</source>
     <translation>Online</translation></message>
   <message><source>Only partitions that refuse writes with acks=all.</source>
@@ -12487,8 +12494,6 @@
     <translation>Broker %1 antwortet nicht</translation></message>
   <message><source>broker %1 is up but has fallen behind</source>
     <translation>Broker %1 läuft, ist aber im Rückstand</translation></message>
-  <message><source>by leaders and by size</source>
-    <translation>nach Leadern und Größe</translation></message>
   <message><source>can be upgraded</source>
     <translation>Upgrade möglich</translation></message>
   <message><source>client</source>
@@ -12543,6 +12548,8 @@
     <translation>sie wird nach %1 verschoben</translation></message>
   <message><source>it is not hanging now</source>
     <translation>sie hängt jetzt nicht</translation></message>
+  <message><source>it is not reported to this login</source>
+    <translation>er ist für diese Anmeldung nicht sichtbar</translation></message>
   <message><source>it is running; move its partitions off and stop it first</source>
     <translation>er läuft; verschieben Sie zuerst seine Partitionen, und stoppen Sie ihn</translation></message>
   <message><source>it is the whole output of kafka-reassign-partitions.sh (--generate); keep only the JSON that was proposed</source>
@@ -12559,8 +12566,6 @@
     <translation>beibehalten</translation></message>
   <message><source>leader</source>
     <translation>Leader</translation></message>
-  <message><source>leaders are even, but sizes are missing</source>
-    <translation>Leader gleichmäßig verteilt, Größen fehlen</translation></message>
   <message><source>line %1 is not valid JSON (%2)</source>
     <translation>Zeile %1 ist kein gültiges JSON (%2)</translation></message>
   <message><source>list partitions</source>
@@ -12617,8 +12622,6 @@
     <translation>unbekannt: Die Anmeldung braucht Describe auf dem Cluster</translation></message>
   <message><source>not reported</source>
     <translation>nicht gemeldet</translation></message>
-  <message><source>not reported to this login</source>
-    <translation>für diese Anmeldung nicht sichtbar</translation></message>
   <message><source>not responding</source>
     <translation>antwortet nicht</translation></message>
   <message><source>not set</source>
@@ -12635,8 +12638,6 @@
     <translation>offen ab Offset %1</translation></message>
   <message><source>partitions of %1 have no leader, so they cannot move</source>
     <translation>Partitionen von %1 haben keinen Leader und können daher nicht verschoben werden</translation></message>
-  <message><source>partitions on the only broker</source>
-    <translation>Partitionen auf dem einzigen Broker</translation></message>
   <message><source>possibly hanging</source>
     <translation>möglicherweise hängend</translation></message>
   <message><source>producer %1</source>
@@ -12647,10 +12648,12 @@
     <translation>Neuzuweisungsdatei lesen</translation></message>
   <message><source>read the throttle of broker %1</source>
     <translation>Drosselung von Broker %1 lesen</translation></message>
-  <message><source>secrets are not compared</source>
-    <translation>Secrets werden nicht verglichen</translation></message>
   <message><source>set for %1</source>
     <translation>gesetzt: %1</translation></message>
+  <message><source>some brokers do not report their sizes</source>
+    <translation>einige Broker melden ihre Größen nicht</translation></message>
+  <message><source>some disks are unknown</source>
+    <translation>einige Datenträger sind unbekannt</translation></message>
   <message><source>some moves have not started</source>
     <translation>einige Verschiebungen haben nicht begonnen</translation></message>
   <message><source>some replicas may be hidden because %1</source>
@@ -12850,8 +12853,8 @@
     <translation>Verbergen: Jeder Wert wird zur selben Konstante</translation></message>
   <message><source>Keep last 4: the rest becomes asterisks</source>
     <translation>Letzte 4 behalten: Der Rest wird zu Sternchen</translation></message>
-  <message><source>Mask selected…</source>
-    <translation>Auswahl maskieren…</translation></message>
+  <message><source>Masked fields</source>
+    <translation>Maskierte Felder</translation></message>
   <message><source>Masking guards against accidents on this computer. It is not access control.</source>
     <translation>Die Maskierung schützt vor Versehen auf diesem Computer. Sie ist keine Zugriffskontrolle.</translation></message>
   <message><source>Masking rules of %1</source>
@@ -12872,12 +12875,10 @@
     <translation>Entfernen…</translation></message>
   <message><source>Rules</source>
     <translation>Regeln</translation></message>
-  <message><source>Sample a topic to find fields that look personal.</source>
-    <translation>Nehmen Sie eine Stichprobe eines Topics, um Felder zu finden, die personenbezogen aussehen.</translation></message>
-  <message><source>Sample the topic</source>
-    <translation>Stichprobe nehmen</translation></message>
-  <message numerus="yes"><source>Sampled %n message(s). Check the other fields yourself.</source>
-    <translation><numerusform>%n Nachricht geprüft. Prüfen Sie die übrigen Felder selbst.</numerusform><numerusform>%n Nachrichten geprüft. Prüfen Sie die übrigen Felder selbst.</numerusform></translation></message>
+  <message><source>Select what to mask, and check the other fields yourself.</source>
+    <translation>Wählen Sie aus, was maskiert werden soll, und prüfen Sie die übrigen Felder selbst.</translation></message>
+  <message><source>Suggest fields</source>
+    <translation>Felder vorschlagen</translation></message>
   <message><source>Suggestions</source>
     <translation>Vorschläge</translation></message>
   <message><source>The rules are not available: %1.</source>
@@ -13689,10 +13690,14 @@
     <translation>Unlesbare Nachrichten erlauben</translation></message>
   <message><source>Allow values to be overwritten</source>
     <translation>Überschreiben von Werten erlauben</translation></message>
+  <message><source>Encoding</source>
+    <translation>Kodierung</translation></message>
   <message><source>Let retention delete these messages</source>
     <translation>Erlauben, dass die Retention diese Nachrichten löscht</translation></message>
   <message><source>Samsa does this only if you allow it (%1).</source>
     <translation>Samsa tut das nur, wenn Sie es erlauben (%1).</translation></message>
+  <message><source>The encoding of a file that has no byte order mark, such as Windows-1252.</source>
+    <translation>Die Kodierung einer Datei ohne Byte Order Mark, etwa Windows-1252.</translation></message>
   <message><source>a value is required</source>
     <translation>ein Wert ist erforderlich</translation></message>
   <message><source>it is not available on this connection</source>
@@ -14031,14 +14036,14 @@
     <translation>Schäden</translation></message>
   <message><source>Enter names or patterns such as pay*, or * for all topics.</source>
     <translation>Geben Sie Namen oder Muster wie pay* ein, oder * für alle Topics.</translation></message>
-  <message><source>Enter one to encrypt the backup. Nobody can read the backup if the passphrase is lost.</source>
-    <translation>Geben Sie eine ein, um die Sicherung zu verschlüsseln. Geht die Passphrase verloren, kann niemand die Sicherung lesen.</translation></message>
   <message><source>Enter the topics to save, or * for all.</source>
     <translation>Geben Sie die zu sichernden Topics ein, oder * für alle.</translation></message>
   <message><source>Folder or bucket</source>
     <translation>Ordner oder Bucket</translation></message>
-  <message><source>For a bucket, enter s3://BUCKET/PREFIX. For another service than Amazon's, add ?endpoint=URL.</source>
-    <translation>Geben Sie für einen Bucket s3://BUCKET/PREFIX ein. Hängen Sie für einen anderen Dienst als den von Amazon ?endpoint=URL an.</translation></message>
+  <message><source>For Amazon S3, enter s3://BUCKET/PREFIX. For other providers, add ?endpoint=URL.</source>
+    <translation>Geben Sie für Amazon S3 s3://BUCKET/PREFIX ein. Hängen Sie für andere Anbieter ?endpoint=URL an.</translation></message>
+  <message><source>It encrypts the backup. If you lose it, the backup is lost too.</source>
+    <translation>Sie verschlüsselt die Sicherung. Geht sie verloren, ist auch die Sicherung verloren.</translation></message>
   <message><source>Masked topics</source>
     <translation>Maskierte Topics</translation></message>
   <message><source>Not chosen</source>
@@ -14126,10 +14131,10 @@
     <translation>%1 Gruppen lesen nicht mehr, und %2 hatte den größten Lag.</translation></message>
   <message><source>%1 groups keep rebalancing, and %2 does so most often.</source>
     <translation>%1 Gruppen sind immer wieder im Rebalancing, am häufigsten %2.</translation></message>
-  <message numerus="yes"><source>%1 holds %2 dead letter(s) that are still to be sent again.</source>
-    <translation><numerusform>%1 enthält %2 Dead Letter, der noch erneut zu senden ist.</numerusform><numerusform>%1 enthält %2 Dead Letters, die noch erneut zu senden sind.</numerusform></translation></message>
-  <message numerus="yes"><source>%1 message(s) of %2 failed in %3 and are still to be sent again.</source>
-    <translation><numerusform>%1 Nachricht aus %2 ist in %3 fehlgeschlagen und noch erneut zu senden.</numerusform><numerusform>%1 Nachrichten aus %2 sind in %3 fehlgeschlagen und noch erneut zu senden.</numerusform></translation></message>
+  <message numerus="yes"><source>%1 has %2 open dead letter(s).</source>
+    <translation><numerusform>%1 hat %2 offenen Dead Letter.</numerusform><numerusform>%1 hat %2 offene Dead Letters.</numerusform></translation></message>
+  <message numerus="yes"><source>%1 message(s) of %2 failed in %3.</source>
+    <translation><numerusform>%1 Nachricht aus %2 ist in %3 fehlgeschlagen.</numerusform><numerusform>%1 Nachrichten aus %2 sind in %3 fehlgeschlagen.</numerusform></translation></message>
   <message><source>%1 nearly full</source>
     <translation>%1 fast voll</translation></message>
   <message><source>%1 over limit</source>
@@ -14473,6 +14478,8 @@
     <translation>%1 (+%2 intern)</translation></message>
   <message><source>%1 in internal topics</source>
     <translation>%1 in internen Topics</translation></message>
+  <message><source>all replicas in sync</source>
+    <translation>alle Replikate synchron</translation></message>
 </context>
 <context>
   <name>Profiler</name>
@@ -15126,6 +15133,8 @@
     <translation>%1 bis %2</translation></message>
   <message><source>%1 uses the global level</source>
     <translation>%1 verwendet die globale Stufe</translation></message>
+  <message><source>%1 with scale %2</source>
+    <translation>%1 mit Scale %2</translation></message>
   <message><source>%1, %2</source>
     <translation>%1, %2</translation></message>
   <message><source>%1, default %2</source>
@@ -15344,8 +15353,8 @@
     <translation>Die Kompatibilität von %1 wird auf %2 gesetzt.</translation></message>
   <message><source>The default is now %1</source>
     <translation>Standardwert ist jetzt %1</translation></message>
-  <message><source>The earlier version allows other properties, so its messages may hold anything under a new name. Registries therefore accept a new property only if the compatibility is Forward or None.</source>
-    <translation>Die frühere Version erlaubt weitere Properties, daher können ihre Nachrichten unter einem neuen Namen Beliebiges enthalten. Registries akzeptieren eine neue Property deshalb nur bei der Kompatibilität „Vorwärts“ oder „Keine“.</translation></message>
+  <message><source>The earlier version allows other properties, so its messages may hold anything under a new name. A registry accepts the new property if the compatibility is Forward or None, or if its compatibilityPolicy is LENIENT.</source>
+    <translation>Die frühere Version erlaubt weitere Properties, daher können ihre Nachrichten unter einem neuen Namen Beliebiges enthalten. Eine Registry akzeptiert die neue Property, wenn die Kompatibilität „Vorwärts“ oder „Keine“ ist oder wenn ihre compatibilityPolicy LENIENT ist.</translation></message>
   <message><source>The enum no longer has a default</source>
     <translation>Das Enum hat keinen Standardwert mehr</translation></message>
   <message><source>The file with the schema.</source>
@@ -15693,8 +15702,6 @@
     <translation>%1 (um trotzdem reinen Text zu senden, verwenden Sie --%2 text)</translation></message>
   <message><source>%1 accepts at most %2 bytes (max.message.bytes), but one of the messages takes %3.</source>
     <translation>%1 akzeptiert höchstens %2 Bytes (max.message.bytes), aber eine der Nachrichten belegt %3.</translation></message>
-  <message><source>%1 and %2</source>
-    <translation>%1 und %2</translation></message>
   <message><source>%1 arrived, %2</source>
     <translation>%1 angekommen, %2</translation></message>
   <message><source>%1 at %2</source>
@@ -15811,10 +15818,6 @@
     <translation>%1 Tombstones löschen nichts, weil Samsa in %2 keine solchen Keys mit einem Wert gefunden hat.</translation></message>
   <message><source>%1 was deleted and created again since sending began. Forget this run ('samsa run forget', or in Running tasks), or start over under a new name (--id)</source>
     <translation>%1 wurde seit Beginn des Sendens gelöscht und neu erstellt. Verwerfen Sie diesen Lauf („samsa run forget“ oder unter „Laufende Aufgaben“), oder beginnen Sie unter einem neuen Namen von vorn (--id)</translation></message>
-  <message><source>%1 will be sent to %2 again, and %3 will get it a second time.</source>
-    <translation>%1 wird erneut an %2 gesendet und erreicht %3 ein zweites Mal.</translation></message>
-  <message><source>%1 will be sent to %2 again, and %3 will get them a second time.</source>
-    <translation>%1 werden erneut an %2 gesendet und erreichen %3 ein zweites Mal.</translation></message>
   <message><source>%1 will be sent to %2 again.</source>
     <translation>%1: erneuter Versand an %2.</translation></message>
   <message><source>%1 will be sent to %2 on %3.</source>
@@ -16049,6 +16052,8 @@
     <translation>Sie ist länger als %1.</translation></message>
   <message><source>It is not JSON (%1).</source>
     <translation>Es ist kein JSON (%1).</translation></message>
+  <message><source>It is not UTF-8 text. Choose the file's encoding (--encoding), or save the file as UTF-8.</source>
+    <translation>Das ist kein UTF-8-Text. Wählen Sie die Kodierung der Datei (--encoding), oder speichern Sie die Datei als UTF-8.</translation></message>
   <message><source>It is not a JSON object in UTF-8.</source>
     <translation>Es ist kein JSON-Objekt in UTF-8.</translation></message>
   <message><source>It is not valid JSON.</source>
@@ -16057,14 +16062,8 @@
     <translation>Es ist kein gültiges JSON: %1.</translation></message>
   <message><source>It looks like an exported message, but Samsa does not know its field “%1”. Remove the field, or read the whole object as a value (--values).</source>
     <translation>Das sieht wie eine exportierte Nachricht aus, aber Samsa kennt ihr Feld „%1“ nicht. Entfernen Sie das Feld oder lesen Sie das ganze Objekt als Wert (--values).</translation></message>
-  <message><source>It reads %1, so it will get the message a second time.</source>
-    <translation>Sie liest %1 und erhält die Nachricht daher ein zweites Mal.</translation></message>
-  <message><source>It reads %1, so it will get the messages a second time.</source>
-    <translation>Sie liest %1 und erhält die Nachrichten daher ein zweites Mal.</translation></message>
-  <message><source>It reads %1, so it will get these messages.</source>
-    <translation>Sie liest %1 und erhält daher diese Nachrichten.</translation></message>
-  <message><source>It reads %1, so it will get this message.</source>
-    <translation>Sie liest %1 und erhält daher diese Nachricht.</translation></message>
+  <message><source>It reads %1.</source>
+    <translation>Sie liest %1.</translation></message>
   <message><source>It sent to another cluster (%1), where the group %2 stays until it expires.</source>
     <translation>Der Lauf hat an einen anderen Cluster gesendet (%1); dort bleibt die Gruppe %2, bis sie verfällt.</translation></message>
   <message><source>It was interrupted before: up to %1 message may have arrived twice.</source>
@@ -16073,6 +16072,14 @@
     <translation>Es wurde zuvor unterbrochen: Bis zu %1 Nachrichten können doppelt angekommen sein.</translation></message>
   <message><source>It was limited to %1, and now continues without a rate limit.</source>
     <translation>Es war auf %1 begrenzt und wird nun ohne Ratenlimit fortgesetzt.</translation></message>
+  <message><source>It will get the message a second time.</source>
+    <translation>Sie erhält die Nachricht ein zweites Mal.</translation></message>
+  <message><source>It will get the messages a second time.</source>
+    <translation>Sie erhält die Nachrichten ein zweites Mal.</translation></message>
+  <message><source>It will get these messages.</source>
+    <translation>Sie erhält diese Nachrichten.</translation></message>
+  <message><source>It will get this message.</source>
+    <translation>Sie erhält diese Nachricht.</translation></message>
   <message><source>It would fit with compression (-z zstd).</source>
     <translation>Mit Komprimierung würde sie passen (-z zstd).</translation></message>
   <message><source>Its headers are not NAME:VALUE, separated by commas.</source>
@@ -16377,6 +16384,8 @@
     <translation>Die Consumer-Gruppe %1, die an diesen Nachrichten gescheitert ist, hat keine Mitglieder: Sie liest sie erst, wenn sie wieder läuft.</translation></message>
   <message><source>The dead letters are at these partitions and offsets: %1</source>
     <translation>Die Dead Letters liegen an diesen Partitionen und Offsets: %1</translation></message>
+  <message><source>The encoding of a file that has no byte order mark, such as Windows-1252. The default is UTF-8.</source>
+    <translation>Die Kodierung einer Datei ohne Byte Order Mark, etwa Windows-1252. Standard ist UTF-8.</translation></message>
   <message><source>The exporting tool decoded it (%1), so the original bytes are not in the file.</source>
     <translation>Das exportierende Werkzeug hat sie dekodiert (%1), daher stehen die ursprünglichen Bytes nicht in der Datei.</translation></message>
   <message><source>The exporting tool decoded it with a schema, so the original bytes are not in the file. Export with samsa search, or with kcat -J without -s.</source>
@@ -16405,8 +16414,8 @@
     <translation>Die Gruppe %1, die die Position des Laufs speichert, wird gelöscht.</translation></message>
   <message><source>The group %1, which stored how far sending had come, could not be deleted. It disappears when its offsets expire.</source>
     <translation>Die Gruppe %1, die den Fortschritt des Sendens gespeichert hat, konnte nicht gelöscht werden. Sie verschwindet, wenn ihre Offsets ablaufen.</translation></message>
-  <message><source>The hash of Java, librdkafka or Sarama. The default is the one that the topic's keys show, or else murmur2.</source>
-    <translation>Der Hash von Java, librdkafka oder Sarama. Standard ist der, den die Keys des Topics erkennen lassen, sonst murmur2.</translation></message>
+  <message><source>The hash of Java, librdkafka, Sarama or KafkaJS's LegacyPartitioner. The default is the one that the topic's keys show, or else murmur2.</source>
+    <translation>Der Hash von Java, librdkafka, Sarama oder dem LegacyPartitioner von KafkaJS. Standard ist der, den die Keys des Topics erkennen lassen, sonst murmur2.</translation></message>
   <message><source>The headers that describe the failure are left out. The dead letters stay in %1.</source>
     <translation>Die Header, die den Fehler beschreiben, werden weggelassen. Die Dead Letters bleiben in %1.</translation></message>
   <message><source>The import %1 from %2 into %3 has been unfinished since %4.</source>
@@ -16559,6 +16568,8 @@
     <translation>Um sie zu kodieren, wählen Sie ein Subject (--encode).</translation></message>
   <message><source>To follow it, choose that partitioner (--partitioner %1), or set partitioner=%2 in the target's client properties.</source>
     <translation>Um dem zu folgen, wählen Sie diesen Partitioner (--partitioner %1) oder setzen Sie partitioner=%2 in den Client-Eigenschaften des Ziels.</translation></message>
+  <message><source>To follow it, choose that partitioner (--partitioner %1).</source>
+    <translation>Um dem zu folgen, wählen Sie diesen Partitioner (--partitioner %1).</translation></message>
   <message><source>To keep partitions, %1 needs %2; it has %3.</source>
     <translation>Um die Partitionen beizubehalten, braucht %1 %2; es hat %3.</translation></message>
   <message><source>To keep them, raise its retention first, or give them the time of sending (--drop-timestamps).</source>
@@ -16749,6 +16760,8 @@
     <translation>es gibt dafür noch keinen Plan</translation></message>
   <message><source>it has too many keys</source>
     <translation>es hat zu viele Keys</translation></message>
+  <message><source>it is not %1 text; choose the file's encoding (--encoding), or save it as UTF-8</source>
+    <translation>die Datei ist kein Text in %1; wählen Sie ihre Kodierung (--encoding), oder speichern Sie sie als UTF-8</translation></message>
   <message><source>it is too large to be read in full</source>
     <translation>es ist zu groß, um vollständig gelesen zu werden</translation></message>
   <message><source>it must be a whole number from %1 to %2</source>
@@ -17108,20 +17121,14 @@
     <translation>Es dauert etwa %1.</translation></message>
   <message><source>Its offsets cannot be read: %1</source>
     <translation>Ihre Offsets lassen sich nicht lesen: %1</translation></message>
-  <message><source>Message</source>
-    <translation>Nachricht</translation></message>
-  <message><source>Messages</source>
-    <translation>Nachrichten</translation></message>
-  <message><source>Nothing changes on the source. The copy will be recorded in the History of both clusters.</source>
-    <translation>An der Quelle ändert sich nichts. Die Kopie wird im Verlauf beider Cluster festgehalten.</translation></message>
+  <message><source>Nothing changes on the source, but its History records the copy.</source>
+    <translation>An der Quelle ändert sich nichts, aber ihr Verlauf hält die Kopie fest.</translation></message>
   <message><source>Only committed messages are read, and no group's offsets move.</source>
     <translation>Es werden nur committete Nachrichten gelesen, und die Offsets aller Gruppen bleiben unverändert.</translation></message>
   <message><source>Partitions: %1.</source>
     <translation>Partitionen: %1.</translation></message>
   <message><source>Schema IDs are rewritten.</source>
     <translation>Schema-IDs werden umgeschrieben.</translation></message>
-  <message><source>The change will be recorded in History.</source>
-    <translation>Die Änderung wird im Verlauf festgehalten.</translation></message>
   <message><source>The messages that you tried are left out.</source>
     <translation>Die probeweise gesendeten Nachrichten werden ausgelassen.</translation></message>
   <message><source>The messages will be encoded: %1</source>
@@ -17132,14 +17139,6 @@
     <translation>Zeitstempel</translation></message>
   <message><source>Up to %1 messages are searched first.</source>
     <translation>Zuerst werden bis zu %1 Nachrichten durchsucht.</translation></message>
-  <message><source>also at its end</source>
-    <translation>auch an dessen Ende</translation></message>
-  <message><source>also in %1</source>
-    <translation>auch in %1</translation></message>
-  <message><source>in %1</source>
-    <translation>in %1</translation></message>
-  <message><source>on both clusters</source>
-    <translation>auf beiden Clustern</translation></message>
   <message><source>only those that name a schema</source>
     <translation>nur die, die ein Schema nennen</translation></message>
   <message><source>original</source>
@@ -18514,10 +18513,6 @@
 </context>
 <context>
   <name>SearchReport</name>
-  <message><source>%1 Filters: %2.</source>
-    <translation>%1 Filter: %2.</translation></message>
-  <message><source>%1 Searching %2.</source>
-    <translation>%1 Filter: %2.</translation></message>
   <message><source>%1 The search was limited to %2.</source>
     <translation>%1 Die Suche war begrenzt auf %2.</translation></message>
   <message><source>%1 and %2 more</source>
@@ -18556,12 +18551,10 @@
     <translation>Liest über librdkafka, was langsamer ist: %1.</translation></message>
   <message><source>Searched %1.</source>
     <translation>Durchsucht: %1.</translation></message>
-  <message><source>Searched all messages.</source>
-    <translation>Alle Nachrichten durchsucht.</translation></message>
   <message><source>Searched only local data.</source>
     <translation>Nur lokale Daten durchsucht.</translation></message>
-  <message><source>Stopped at the read limit. Continue reads the same amount again.</source>
-    <translation>Am Leselimit gestoppt. „Fortsetzen“ liest dieselbe Menge noch einmal.</translation></message>
+  <message><source>Stopped at the read limit.</source>
+    <translation>Am Leselimit gestoppt.</translation></message>
   <message><source>Stopped before the end.</source>
     <translation>Vor dem Ende gestoppt.</translation></message>
   <message><source>Stopping…</source>
@@ -18572,14 +18565,12 @@
     <translation>Die Suche ist fehlgeschlagen: %1</translation></message>
   <message numerus="yes"><source>The search has %n more gap(s).</source>
     <translation><numerusform>Die Suche hat %n weitere Lücke.</numerusform><numerusform>Die Suche hat %n weitere Lücken.</numerusform></translation></message>
-  <message><source>The search is incomplete.</source>
-    <translation>Die Suche ist unvollständig.</translation></message>
+  <message><source>The search is incomplete: %1.</source>
+    <translation>Die Suche ist unvollständig: %1.</translation></message>
   <message><source>The search stopped before the end of %1.</source>
     <translation>Die Suche wurde vor dem Ende von %1 gestoppt.</translation></message>
   <message><source>Topic %1 of %2, %3 left.</source>
     <translation>Topic %1 von %2, noch %3.</translation></message>
-  <message><source>What is missing: %1.</source>
-    <translation>Was fehlt: %1.</translation></message>
   <message numerus="yes"><source>in %1 message(s).</source>
     <translation><numerusform>in %1 Nachricht.</numerusform><numerusform>in %1 Nachrichten.</numerusform></translation></message>
 </context>
@@ -19544,6 +19535,8 @@
     <translation>einige Partitionen sind unterrepliziert</translation></message>
   <message><source>some partitions cannot be written to</source>
     <translation>einige Partitionen sind nicht beschreibbar</translation></message>
+  <message><source>this login may not see all of them</source>
+    <translation>diese Anmeldung sieht möglicherweise nicht alle</translation></message>
 </context>
 <context>
   <name>SkipMessage</name>
@@ -21434,8 +21427,8 @@
     <translation>neuestes Schema</translation></message>
   <message><source>none</source>
     <translation>keiner</translation></message>
-  <message><source>not a text file</source>
-    <translation>keine Textdatei</translation></message>
+  <message><source>not UTF-8 text; if it is text in UTF-16, choose that encoding (--encoding UTF-16LE)</source>
+    <translation>kein UTF-8-Text; falls es Text in UTF-16 ist, wählen Sie diese Kodierung (--encoding UTF-16LE)</translation></message>
   <message><source>offsets also count the markers of transactions</source>
     <translation>Offsets zählen auch die Transaktionsmarker mit</translation></message>
   <message><source>only the first %1 groups are listed</source>
@@ -21700,8 +21693,8 @@
     <translation>Eine Einstellung als NAME=VALUE. Zeitspannen und Größen können Einheiten haben, wie in retention.ms=7d.</translation></message>
   <message><source>ACLs and schemas that name the topic are not deleted.</source>
     <translation>ACLs und Schemas, die das Topic nennen, werden nicht gelöscht.</translation></message>
-  <message><source>Add message counts and sizes, and list the largest topic first.</source>
-    <translation>Ergänzt Nachrichtenzahlen und Größen und führt das größte Topic zuerst auf.</translation></message>
+  <message><source>Add message counts and sizes, and list the largest topic first. Sizes count one replica, without remote storage. Counts include transaction markers.</source>
+    <translation>Ergänzt Nachrichtenzahlen und Größen und listet das größte Topic zuerst auf. Größen zählen ein Replikat, ohne Remote-Speicher. Die Zahlen enthalten auch Transaktionsmarker.</translation></message>
   <message><source>Add partitions</source>
     <translation>Partitionen hinzufügen</translation></message>
   <message><source>Add partitions to %1</source>
@@ -21924,10 +21917,6 @@
     <translation>Einstellungen mit geheimen Werten, als NAME=VALUE-Zeilen im Format von Java-Properties.</translation></message>
   <message><source>Show a topic's partitions, settings and readers</source>
     <translation>Partitionen, Einstellungen und Leser eines Topics anzeigen</translation></message>
-  <message><source>Sizes count one replica, without remote storage. Messages are counted from offsets, which include transaction markers.</source>
-    <translation>Größen zählen ein Replikat, ohne Remote-Speicher. Nachrichten werden anhand der Offsets gezählt, die auch Transaktionsmarker enthalten.</translation></message>
-  <message><source>Sizes count only the brokers' disks. Kafka does not report remote sizes.</source>
-    <translation>Größen zählen nur die Festplatten der Broker. Kafka meldet keine Remote-Größen.</translation></message>
   <message><source>Some groups may be hidden from this login.</source>
     <translation>Diese Anmeldung sieht möglicherweise nicht alle Gruppen.</translation></message>
   <message><source>Some offsets are unknown because %1.</source>
@@ -22690,8 +22679,8 @@
 </context>
 <context>
   <name>Watch</name>
-  <message><source>%1 It looks fine now, and Samsa is checking that it stays that way.</source>
-    <translation>%1 Jetzt sieht es gut aus, und Samsa prüft, ob das so bleibt.</translation></message>
+  <message><source>%1 It looks fine now.</source>
+    <translation>%1 Jetzt sieht es gut aus.</translation></message>
   <message><source>%1 It usually gets about %2.</source>
     <translation>%1 Gewöhnlich erhält es etwa %2.</translation></message>
   <message><source>%1 Samsa last saw this at %2.</source>
@@ -22736,8 +22725,8 @@
     <translation><numerusform>%Ln Consumer-Gruppe</numerusform><numerusform>%Ln Consumer-Gruppen</numerusform></translation></message>
   <message numerus="yes"><source>%Ln problem(s) are muted: %1.</source>
     <translation><numerusform>%Ln Problem ist stummgeschaltet: %1.</numerusform><numerusform>%Ln Probleme sind stummgeschaltet: %1.</numerusform></translation></message>
-  <message numerus="yes"><source>%Ln problem(s) look fine now, and Samsa is checking that they stay that way: %1.</source>
-    <translation><numerusform>%Ln Problem scheint behoben, und Samsa prüft, ob das so bleibt: %1.</numerusform><numerusform>%Ln Probleme scheinen behoben, und Samsa prüft, ob das so bleibt: %1.</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln problem(s) look fine now: %1.</source>
+    <translation><numerusform>%Ln Problem scheint jetzt behoben: %1.</numerusform><numerusform>%Ln Probleme scheinen jetzt behoben: %1.</numerusform></translation></message>
   <message><source>Each is muted until it changes.</source>
     <translation>Jedes ist stummgeschaltet, bis es sich ändert.</translation></message>
   <message><source>It is muted until %1.</source>
@@ -23104,8 +23093,8 @@
     <translation>%1 läuft</translation></message>
   <message><source>%1 is stopped; its data is kept</source>
     <translation>%1 ist gestoppt; die Daten bleiben erhalten</translation></message>
-  <message><source>%1 now has a schema registry. Its connection is already set up to use it.</source>
-    <translation>%1 hat jetzt eine Schema Registry. Die Verbindung ist bereits dafür eingerichtet.</translation></message>
+  <message><source>%1 now has a schema registry</source>
+    <translation>%1 hat jetzt eine Schema Registry</translation></message>
   <message><source>%1 refused a client of the user %2. To let in every user of this computer, add 127.0.0.1 under “Also listen on”.</source>
     <translation>%1 hat einen Client des Benutzers %2 abgewiesen. Um alle Benutzer dieses Computers zuzulassen, fügen Sie 127.0.0.1 unter „Weitere Adresse“ hinzu.</translation></message>
   <message><source>%1 runs Apache Kafka, or has its own settings for listeners or security. Set authorizer.class.name in its cluster settings.</source>
@@ -23301,16 +23290,6 @@
     <translation>Compaction einschalten</translation></message>
   <message><source>While it is paused, the shop writes nothing, and the stalled consumer stops</source>
     <translation>Solange die Beispieldaten angehalten sind, schreibt der Shop nichts, und der stockende Consumer stoppt</translation></message>
-  <message><source>and see everywhere it went</source>
-    <translation>und ihren ganzen Weg sehen</translation></message>
-  <message><source>and see first what it removes</source>
-    <translation>und vorher sehen, was sie entfernt</translation></message>
-  <message><source>and where it is stuck</source>
-    <translation>und wo sie festhängt</translation></message>
-  <message><source>from the dead letters</source>
-    <translation>aus den Dead Letters</translation></message>
-  <message><source>in one sentence</source>
-    <translation>in einem Satz</translation></message>
 </context>
 <context>
   <name>app::desktop::SchemaDrop</name>
@@ -23321,14 +23300,14 @@
   <name>app::desktop::WelcomePage</name>
   <message><source>A production cluster starts locked, so that nothing is changed by accident.</source>
     <translation>Ein Produktionscluster ist anfangs gesperrt, damit nichts versehentlich geändert wird.</translation></message>
-  <message><source>A small shop with live orders, on this computer. It has five stories to follow.</source>
-    <translation>Ein kleiner Shop mit laufenden Bestellungen auf diesem Computer. Er bietet fünf Fälle zum Ausprobieren.</translation></message>
-  <message><source>A workbench for Apache Kafka. Where would you like to begin?</source>
-    <translation>Eine Werkbank für Apache Kafka. Womit möchten Sie beginnen?</translation></message>
+  <message><source>A small shop with live orders.</source>
+    <translation>Ein kleiner Shop mit laufenden Bestellungen.</translation></message>
+  <message><source>A workbench for Apache Kafka</source>
+    <translation>Eine Werkbank für Apache Kafka</translation></message>
   <message><source>Brokers</source>
     <translation>Broker</translation></message>
-  <message><source>Brokers on this computer, for your own application. There is nothing to install.</source>
-    <translation>Broker auf diesem Computer für Ihre eigene Anwendung. Sie müssen nichts installieren.</translation></message>
+  <message><source>Brokers on this computer, for your own application.</source>
+    <translation>Broker auf diesem Computer für Ihre eigene Anwendung.</translation></message>
   <message><source>Choose a file…</source>
     <translation>Datei wählen…</translation></message>
   <message><source>Connect to a cluster</source>
@@ -23339,8 +23318,8 @@
     <translation>Mehr Einstellungen…</translation></message>
   <message><source>Name</source>
     <translation>Name</translation></message>
-  <message><source>Paste what you have. Samsa fills in the form and tests the connection.</source>
-    <translation>Fügen Sie ein, was Sie haben. Samsa füllt das Formular aus und testet die Verbindung.</translation></message>
+  <message><source>Samsa fills in the form from what you paste.</source>
+    <translation>Samsa füllt das Formular mit dem aus, was Sie einfügen.</translation></message>
   <message><source>Schema registry</source>
     <translation>Schema Registry</translation></message>
   <message><source>Start an empty cluster</source>
@@ -23419,6 +23398,8 @@
   <name>models::Attempt</name>
   <message><source>%1, port %2</source>
     <translation>%1, Port %2</translation></message>
+  <message><source>%1-%2 at offset %3</source>
+    <translation>%1-%2 bei Offset %3</translation></message>
   <message><source>API versions</source>
     <translation>API-Versionen</translation></message>
   <message><source>AWS credentials</source>
@@ -23765,8 +23746,12 @@
     <translation>%1; wenn der Token-Endpunkt eine private CA hat, geben Sie deren PEM-Datei als https.ca.location an</translation></message>
   <message><source>%1; install samsa-supervisor beside this program, or set SAMSA_SUPERVISOR</source>
     <translation>%1; installieren Sie samsa-supervisor neben diesem Programm, oder setzen Sie SAMSA_SUPERVISOR</translation></message>
+  <message><source>%1; name the file's encoding (--encoding), or save it as UTF-8</source>
+    <translation>%1; geben Sie die Kodierung der Datei an (--encoding), oder speichern Sie sie als UTF-8</translation></message>
   <message><source>%1; run `gcloud auth application-default login` again</source>
     <translation>%1; führen Sie `gcloud auth application-default login` erneut aus</translation></message>
+  <message><source>%1; save the file as UTF-8</source>
+    <translation>%1; speichern Sie die Datei als UTF-8</translation></message>
   <message><source>%1; the cluster keeps its ports</source>
     <translation>%1; der Cluster behält seine Ports</translation></message>
   <message><source>'%1' is not a cipher suite</source>
@@ -23803,6 +23788,8 @@
     <translation>Apache Kafka braucht Java, das nicht gefunden wurde: Installieren Sie eine JRE (17 oder neuer), oder setzen Sie JAVA_HOME</translation></message>
   <message><source>Apache Kafka stored %1 at its first start and ignores a new value in its properties file. Start the cluster and run 'kafka-configs.sh --alter --entity-type brokers --entity-default --add-config %1=%2'</source>
     <translation>Apache Kafka hat %1 beim ersten Start gespeichert und ignoriert einen neuen Wert in seiner Properties-Datei. Starten Sie den Cluster, und führen Sie „kafka-configs.sh --alter --entity-type brokers --entity-default --add-config %1=%2“ aus</translation></message>
+  <message><source>As in Quarkus, these variables override the file: %1.</source>
+    <translation>Wie in Quarkus haben diese Variablen Vorrang vor der Datei: %1.</translation></message>
   <message><source>As in the application, these files count too: %1.</source>
     <translation>Wie in der Anwendung zählen auch diese Dateien: %1.</translation></message>
   <message><source>As in the application, these variables override the file: %1.</source>
@@ -23835,8 +23822,12 @@
     <translation>Record %1 des Batches an Offset %2 ist beschädigt.</translation></message>
   <message><source>Samsa and the broker have no version of this request in common</source>
     <translation>Samsa und der Broker haben keine gemeinsame Version dieser Anfrage</translation></message>
+  <message><source>Samsa cannot read the encoding “%1”; give a name such as Windows-1252 or UTF-16LE</source>
+    <translation>Samsa kann die Kodierung „%1“ nicht lesen; geben Sie einen Namen wie Windows-1252 oder UTF-16LE an</translation></message>
   <message><source>Samsa cannot read this import (%1), which may override the Kafka settings; use a copy of the file that has those settings instead of the import</source>
     <translation>Samsa kann diesen Import nicht lesen (%1), der die Kafka-Einstellungen überschreiben könnte; verwenden Sie eine Kopie der Datei, die statt des Imports diese Einstellungen enthält</translation></message>
+  <message><source>Samsa does not follow this setting, which may override the Kafka settings; use a copy of the file that has those settings instead</source>
+    <translation>Samsa wertet diese Einstellung nicht aus, die die Kafka-Einstellungen überschreiben könnte; verwenden Sie eine Kopie der Datei, die stattdessen jene Einstellungen enthält</translation></message>
   <message><source>Samsa does not follow this variable; unset it, and name the file that has the Kafka settings</source>
     <translation>Samsa wertet diese Variable nicht aus; entfernen Sie sie, und geben Sie die Datei mit den Kafka-Einstellungen an</translation></message>
   <message><source>String must be non-empty</source>
@@ -23855,6 +23846,8 @@
     <translation>Die anderen Knoten laufen.</translation></message>
   <message><source>The setting %1 is given twice; keep one of the two lines.</source>
     <translation>Die Einstellung %1 ist zweimal angegeben; behalten Sie eine der beiden Zeilen.</translation></message>
+  <message><source>The settings are those of the Quarkus profile %1.</source>
+    <translation>Die Einstellungen stammen aus dem Quarkus-Profil %1.</translation></message>
   <message><source>The settings are those of the profile %1.</source>
     <translation>Die Einstellungen stammen aus dem Profil %1.</translation></message>
   <message><source>The value of %1 ends before its #. If the rest belongs to it, add quotes.</source>
@@ -24153,6 +24146,8 @@
     <translation>in Zeile %1 folgen auf ein \u keine vier Hexadezimalziffern; schreiben Sie einen Backslash als \\</translation></message>
   <message><source>line %1 has more than HOST:PORT,...; a comment starts with #</source>
     <translation>Zeile %1 enthält mehr als HOST:PORT,...; ein Kommentar beginnt mit #</translation></message>
+  <message><source>line %1 is not UTF-8 text</source>
+    <translation>Zeile %1 ist kein UTF-8-Text</translation></message>
   <message><source>list %1: %2</source>
     <translation>Auflisten von %1: %2</translation></message>
   <message><source>listen on %1: %2</source>
@@ -24319,6 +24314,8 @@
     <translation>auf die Adresse muss ein Host wie host.docker.internal oder HOST:PORT folgen, nicht „%1“</translation></message>
   <message><source>the answer has no valid access_token</source>
     <translation>die Antwort enthält kein gültiges access_token</translation></message>
+  <message><source>the application names no servers, so it uses Dev Services or localhost:9092</source>
+    <translation>die Anwendung nennt keine Server und verwendet daher Dev Services oder localhost:9092</translation></message>
   <message><source>the broker closed the connection</source>
     <translation>der Broker hat die Verbindung geschlossen</translation></message>
   <message><source>the broker closed the connection during the TLS handshake: is this its TLS port?</source>
@@ -24423,6 +24420,8 @@
     <translation>die Datei enthält keine Kafka-Einstellungen für %1, nur für %2</translation></message>
   <message><source>the file is damaged or truncated</source>
     <translation>die Datei ist beschädigt oder abgeschnitten</translation></message>
+  <message><source>the file is not %1 text</source>
+    <translation>die Datei ist kein Text in %1</translation></message>
   <message><source>the file is truncated</source>
     <translation>die Datei ist abgeschnitten</translation></message>
   <message><source>the file uses key derivation settings that Samsa does not support</source>
@@ -24475,6 +24474,8 @@
     <translation>das Profil %1 hat womöglich andere Einstellungen in einer eigenen Datei; geben Sie Samsa den Pfad zur Datei der Anwendung, oder verwenden Sie die Einstellungen dieses Profils, ohne es zu aktivieren</translation></message>
   <message><source>the profiles %1 have different connection settings; set this variable to one of them, or remove the others from the text</source>
     <translation>die Profile %1 verbinden sich unterschiedlich; nennen Sie eines für den Befehl in dieser Variablen, oder entfernen Sie die anderen aus dem Text</translation></message>
+  <message><source>the profiles dev and prod have different connection settings; choose one with this variable, or with a line such as quarkus.profile=prod</source>
+    <translation>die Profile dev und prod haben unterschiedliche Verbindungseinstellungen; wählen Sie eines mit dieser Variablen oder mit einer Zeile wie quarkus.profile=prod</translation></message>
   <message><source>the provider returned %1</source>
     <translation>der Anbieter antwortete mit %1</translation></message>
   <message><source>the proxy could not reach it</source>
@@ -24605,6 +24606,8 @@
     <translation>diese Anmeldung kann %1 nicht sehen</translation></message>
   <message><source>this machine</source>
     <translation>diesen Rechner</translation></message>
+  <message><source>this overrides the file in Quarkus, but the file may be another program's; unset the variable, or add a line such as quarkus.application.name=shop</source>
+    <translation>dies hat in Quarkus Vorrang vor der Datei, aber die Datei gehört möglicherweise zu einem anderen Programm; entfernen Sie die Variable, oder ergänzen Sie eine Zeile wie quarkus.application.name=shop</translation></message>
   <message><source>this session has no keychain</source>
     <translation>diese Sitzung hat keinen Schlüsselbund</translation></message>
   <message><source>this supervisor does not support the call '%1'; it may be older than the calling program: stop the cluster and start it again</source>
@@ -24773,8 +24776,6 @@
     <translation>Aktion</translation></message>
   <message><source>After</source>
     <translation>Nachher</translation></message>
-  <message><source>An undo is refused if the same thing has been changed again</source>
-    <translation>Rückgängigmachen wird abgelehnt, wenn dasselbe Objekt inzwischen erneut geändert wurde</translation></message>
   <message><source>Before</source>
     <translation>Vorher</translation></message>
   <message><source>Change</source>
@@ -24801,14 +24802,8 @@
     <translation>Die Identität, mit der sich Samsa bei Kafka angemeldet hat, sofern bekannt</translation></message>
   <message><source>Time</source>
     <translation>Zeit</translation></message>
-  <message><source>Undo</source>
-    <translation>Rückgängig</translation></message>
   <message><source>User</source>
     <translation>Benutzer</translation></message>
-  <message><source>available</source>
-    <translation>möglich</translation></message>
-  <message><source>unavailable</source>
-    <translation>nicht möglich</translation></message>
 </context>
 <context>
   <name>models::client::ForeignAnswer</name>
@@ -25031,25 +25026,29 @@
     <translation>Zustand</translation></message>
   <message><source>broker %1</source>
     <translation>Broker %1</translation></message>
+  <message><source>compaction removes messages</source>
+    <translation>die Compaction entfernt Nachrichten</translation></message>
   <message><source>none</source>
     <translation>keiner</translation></message>
+  <message><source>the leader does not answer</source>
+    <translation>der Leader antwortet nicht</translation></message>
 </context>
 <context>
   <name>models::topics::SettingTableModel</name>
+  <message><source>%1 → %2</source><comment>before, after</comment>
+    <translation>%1 → %2</translation></message>
   <message><source>%1, read-only</source>
     <translation>%1, schreibgeschützt</translation></message>
   <message><source>%1, the default</source>
     <translation>%1, Standard</translation></message>
-  <message><source>New</source>
-    <translation>Neu</translation></message>
-  <message><source>Now</source>
-    <translation>Aktuell</translation></message>
   <message><source>Read-only: cannot be changed while brokers are running.</source>
     <translation>Schreibgeschützt: lässt sich nicht ändern, während Broker laufen.</translation></message>
   <message><source>Set by</source>
     <translation>Gesetzt von</translation></message>
   <message><source>Setting</source>
     <translation>Einstellung</translation></message>
+  <message><source>Value</source>
+    <translation>Wert</translation></message>
   <message><source>What it does</source>
     <translation>Wirkung</translation></message>
   <message><source>the default</source>
@@ -25181,8 +25180,6 @@
     <translation><numerusform>%Ln ACL</numerusform><numerusform>%Ln ACLs</numerusform></translation></message>
   <message numerus="yes"><source>%Ln ACL(s) matching nothing</source>
     <translation><numerusform>%Ln ACL ohne Treffer</numerusform><numerusform>%Ln ACLs ohne Treffer</numerusform></translation></message>
-  <message numerus="yes"><source>%Ln principal(s)</source>
-    <translation><numerusform>%Ln Principal</numerusform><numerusform>%Ln Principals</numerusform></translation></message>
   <message><source>ACLs</source>
     <translation>ACLs</translation></message>
   <message><source>Access</source>
@@ -25304,8 +25301,8 @@
     <translation>Abbrechen</translation></message>
   <message><source>Checking…</source>
     <translation>Wird geprüft…</translation></message>
-  <message><source>Choose a user or type a new name, and choose a topic. Samsa then shows what is missing. Nothing is changed until you confirm.</source>
-    <translation>Wählen Sie einen Benutzer oder geben Sie einen neuen Namen ein, und wählen Sie ein Topic. Samsa zeigt dann, was fehlt. Geändert wird erst, wenn Sie bestätigen.</translation></message>
+  <message><source>Choose a user and a topic to see what is missing. A new name creates a user.</source>
+    <translation>Wählen Sie einen Benutzer und ein Topic, um zu sehen, was fehlt. Ein neuer Name erstellt einen Benutzer.</translation></message>
   <message><source>Create login and give access</source>
     <translation>Anmeldung erstellen und Zugriff geben</translation></message>
   <message><source>Give access</source>
@@ -25390,8 +25387,8 @@
     <translation>Zugriff prüfen</translation></message>
   <message><source>Check the host: %1.</source>
     <translation>Prüfen Sie den Host: %1.</translation></message>
-  <message><source>Enter a name, or a pattern such as orders.*, to see who is allowed to use it. Add a principal to see which ACL decides.</source>
-    <translation>Geben Sie einen Namen oder ein Muster wie orders.* ein, um zu sehen, wer darauf zugreifen darf. Ergänzen Sie einen Principal, um zu sehen, welche ACL entscheidet.</translation></message>
+  <message><source>Enter a name or a pattern such as orders.* to see who may use it.</source>
+    <translation>Geben Sie einen Namen oder ein Muster wie orders.* ein, um zu sehen, wer darauf zugreifen darf.</translation></message>
   <message><source>Host</source>
     <translation>Host</translation></message>
   <message><source>Name of the resource</source>
@@ -25490,16 +25487,14 @@
     <translation>Mechanismus</translation></message>
   <message><source>More iterations make the password harder to guess and logins slower.</source>
     <translation>Mehr Iterationen machen das Passwort schwerer zu erraten und Anmeldungen langsamer.</translation></message>
-  <message><source>On %1. The user logs in with SCRAM. Grant access with ACLs.</source>
-    <translation>Auf %1. Der Benutzer meldet sich mit SCRAM an. Gewähren Sie Zugriff mit ACLs.</translation></message>
-  <message><source>Only a hash of the password is sent. Samsa does not store the password.</source>
-    <translation>Nur ein Hash des Passworts wird gesendet. Samsa speichert das Passwort nicht.</translation></message>
   <message><source>Password</source>
     <translation>Passwort</translation></message>
   <message><source>Password again</source>
     <translation>Passwort wiederholen</translation></message>
   <message><source>Repeat</source>
     <translation>Wiederholen</translation></message>
+  <message><source>Samsa does not store the password.</source>
+    <translation>Samsa speichert das Passwort nicht.</translation></message>
   <message><source>Show the plan</source>
     <translation>Plan anzeigen</translation></message>
   <message><source>The name starts or ends with a space.</source>
@@ -25508,6 +25503,8 @@
     <translation>Das alte Passwort funktioniert mit %1 weiterhin. Ändern Sie es auch dort.</translation></message>
   <message><source>The passwords do not match.</source>
     <translation>Die Passwörter stimmen nicht überein.</translation></message>
+  <message><source>The user logs in to %1 with SCRAM.</source>
+    <translation>Der Benutzer meldet sich mit SCRAM bei %1 an.</translation></message>
   <message><source>This user already exists. Change its password instead.</source>
     <translation>Diesen Benutzer gibt es bereits. Ändern Sie stattdessen sein Passwort.</translation></message>
   <message><source>User</source>
@@ -25689,8 +25686,8 @@
     <translation>Alarme stummschalten</translation></message>
   <message><source>Rules</source>
     <translation>Regeln</translation></message>
-  <message><source>Their problems are muted, also those that have yet to begin. You are notified of each one that is still there afterwards.</source>
-    <translation>Die Probleme dieser Regeln werden stummgeschaltet, auch solche, die erst noch beginnen. Sie werden über jedes benachrichtigt, das danach noch besteht.</translation></message>
+  <message><source>This also mutes problems that begin later. You are notified of any that remain afterwards.</source>
+    <translation>Auch Probleme, die später beginnen, werden stummgeschaltet. Sie werden über jedes benachrichtigt, das danach noch besteht.</translation></message>
   <message><source>Unmute</source>
     <translation>Wieder melden</translation></message>
   <message><source>all rules of this cluster</source>
@@ -25795,8 +25792,6 @@
 </context>
 <context>
   <name>ui::applications::ApplicationsPage</name>
-  <message numerus="yes"><source>%Ln application(s)</source>
-    <translation><numerusform>%Ln Anwendung</numerusform><numerusform>%Ln Anwendungen</numerusform></translation></message>
   <message><source>A Flink job keeps its position in checkpoints</source>
     <translation>Ein Flink-Job speichert seine Position in Checkpoints</translation></message>
   <message><source>Applications</source>
@@ -25805,16 +25800,14 @@
     <translation>Anwendungen filtern</translation></message>
   <message><source>It uses no transactions</source>
     <translation>Sie verwendet keine Transaktionen</translation></message>
-  <message><source>No Kafka Streams or Flink application was found.</source>
-    <translation>Es wurde keine Anwendung mit Kafka Streams oder Flink gefunden.</translation></message>
+  <message><source>No Kafka Streams or Flink application was found</source>
+    <translation>Keine Anwendung mit Kafka Streams oder Flink gefunden</translation></message>
   <message><source>No application matches the filter.</source>
     <translation>Keine Anwendung passt zum Filter.</translation></message>
   <message><source>No group is visible</source>
     <translation>Keine Gruppe ist sichtbar</translation></message>
   <message><source>No topic of this application is known.</source>
     <translation>Von dieser Anwendung ist kein Topic bekannt.</translation></message>
-  <message><source>None found, but the list is incomplete.</source>
-    <translation>Keine gefunden, aber die Liste ist unvollständig.</translation></message>
   <message><source>Open group</source>
     <translation>Gruppe öffnen</translation></message>
   <message><source>Reset application</source>
@@ -25841,8 +25834,6 @@
     <translation>Unsicher. Grund: %1.</translation></message>
   <message><source>incomplete</source>
     <translation>unvollständig</translation></message>
-  <message><source>its outputs are not known</source>
-    <translation>ihre Ausgaben sind nicht bekannt</translation></message>
 </context>
 <context>
   <name>ui::audit::AuditPage</name>
@@ -25858,6 +25849,8 @@
     <translation>CSV</translation></message>
   <message><source>Changes</source>
     <translation>Änderungen</translation></message>
+  <message><source>Changes that you make with Samsa appear here.</source>
+    <translation>Änderungen, die Sie mit Samsa vornehmen, erscheinen hier.</translation></message>
   <message><source>Cluster</source>
     <translation>Cluster</translation></message>
   <message><source>Connecting to %1. Choose Undo again once connected.</source>
@@ -25866,8 +25859,6 @@
     <translation>Befehl kopieren</translation></message>
   <message><source>Copy the command that makes the same change</source>
     <translation>Den Befehl kopieren, der dieselbe Änderung vornimmt</translation></message>
-  <message><source>Each change that Samsa makes is listed here, with the values before and after.</source>
-    <translation>Jede Änderung, die Samsa vornimmt, steht hier mit den Werten davor und danach.</translation></message>
   <message><source>Export the history</source>
     <translation>Verlauf exportieren</translation></message>
   <message numerus="yes"><source>Exported %n change(s) to %1</source>
@@ -25896,10 +25887,10 @@
     <translation>Noch keine Änderungen</translation></message>
   <message><source>No results</source>
     <translation>Keine Treffer</translation></message>
-  <message><source>Only the entries that match the filters are counted.</source>
-    <translation>Nur Einträge, die zu den Filtern passen, werden gezählt.</translation></message>
-  <message><source>Only the newest %L1 entries are listed and counted.</source>
-    <translation>Nur die neuesten %L1 Einträge werden aufgelistet und gezählt.</translation></message>
+  <message><source>Only the newest %L1 entries are listed</source>
+    <translation>Nur die neuesten %L1 Einträge werden aufgelistet</translation></message>
+  <message><source>Only what Samsa did on this computer is listed</source>
+    <translation>Aufgelistet ist nur, was Samsa auf diesem Computer getan hat</translation></message>
   <message><source>Read the history again</source>
     <translation>Den Verlauf erneut lesen</translation></message>
   <message><source>Reading the history</source>
@@ -25916,8 +25907,6 @@
     <translation>Ausgewählte Änderung</translation></message>
   <message><source>Show what an undo would restore</source>
     <translation>Zeigen, was das Rückgängigmachen wiederherstellen würde</translation></message>
-  <message><source>Summary</source>
-    <translation>Zusammenfassung</translation></message>
   <message><source>The history cannot be read</source>
     <translation>Der Verlauf kann nicht gelesen werden</translation></message>
   <message><source>The history could not be written to %1: %2. Choose another folder.</source>
@@ -25943,8 +25932,6 @@
     <translation>%1 → %2</translation></message>
   <message><source>%1: %2</source><comment>name, value</comment>
     <translation>%1: %2</translation></message>
-  <message><source>Copy the record</source>
-    <translation>Eintrag kopieren</translation></message>
   <message><source>Show the message</source>
     <translation>Nachricht anzeigen</translation></message>
   <message><source>Show the original</source>
@@ -25963,8 +25950,6 @@
     <translation>Was geändert wurde</translation></message>
   <message><source>What was planned</source>
     <translation>Was geplant war</translation></message>
-  <message><source>You can undo it, unless the same thing has been changed again.</source>
-    <translation>Sie können die Änderung rückgängig machen, sofern dasselbe Objekt nicht erneut geändert wurde.</translation></message>
   <message numerus="yes"><source>and %n more</source>
     <translation><numerusform>und %n weiterer</numerusform><numerusform>und %n weitere</numerusform></translation></message>
   <message><source>removed</source>
@@ -25976,18 +25961,6 @@
     <translation>%1 (Standard)</translation></message>
   <message><source>%1: %2</source><comment>Delete topic: orders</comment>
     <translation>%1: %2</translation></message>
-  <message numerus="yes"><source>%L1 of %Ln change(s) were applied</source>
-    <translation><numerusform>%L1 von %Ln Änderung angewendet</numerusform><numerusform>%L1 von %Ln Änderungen angewendet</numerusform></translation></message>
-  <message numerus="yes"><source>%Ln change(s) failed.</source>
-    <translation><numerusform>%Ln Änderung ist fehlgeschlagen.</numerusform><numerusform>%Ln Änderungen sind fehlgeschlagen.</numerusform></translation></message>
-  <message numerus="yes"><source>%Ln change(s) have not finished.</source>
-    <translation><numerusform>%Ln Änderung ist nicht abgeschlossen.</numerusform><numerusform>%Ln Änderungen sind nicht abgeschlossen.</numerusform></translation></message>
-  <message numerus="yes"><source>%Ln change(s) left something out.</source>
-    <translation><numerusform>%Ln Änderung hat etwas ausgelassen.</numerusform><numerusform>%Ln Änderungen haben etwas ausgelassen.</numerusform></translation></message>
-  <message numerus="yes"><source>%Ln change(s) were applied</source>
-    <translation><numerusform>%Ln Änderung angewendet</numerusform><numerusform>%Ln Änderungen angewendet</numerusform></translation></message>
-  <message numerus="yes"><source>%Ln entry(s) record an unlock or a read of messages.</source>
-    <translation><numerusform>%Ln Eintrag betrifft eine Entsperrung oder das Lesen von Nachrichten.</numerusform><numerusform>%Ln Einträge betreffen eine Entsperrung oder das Lesen von Nachrichten.</numerusform></translation></message>
   <message><source>Aborted a hanging transaction: %1</source>
     <translation>Hängende Transaktion abgebrochen: %1</translation></message>
   <message><source>Added connection %1</source>
@@ -26040,8 +26013,6 @@
     <translation>Nachrichten aus %1 exportiert</translation></message>
   <message><source>Gave %1 access</source>
     <translation>Zugriff gegeben: %1</translation></message>
-  <message><source>History lists only what was done with Samsa on this computer.</source>
-    <translation>Der Verlauf zeigt nur, was mit Samsa auf diesem Computer getan wurde.</translation></message>
   <message><source>It failed.</source>
     <translation>Der Vorgang ist fehlgeschlagen.</translation></message>
   <message><source>It failed: %1</source>
@@ -26052,14 +26023,8 @@
     <translation>Der Vorgang ist unvollständig: %1</translation></message>
   <message><source>It is not known whether the cluster applied it.</source>
     <translation>Ob der Cluster die Änderung angewendet hat, ist unbekannt.</translation></message>
-  <message><source>It succeeded.</source>
-    <translation>Der Vorgang war erfolgreich.</translation></message>
   <message><source>Killed broker %1</source>
     <translation>Broker %1 hart beendet</translation></message>
-  <message><source>Latest entry</source>
-    <translation>Letzter Eintrag</translation></message>
-  <message><source>Nothing was changed</source>
-    <translation>Nichts wurde geändert</translation></message>
   <message><source>Paused broker %1</source>
     <translation>Broker %1 angehalten</translation></message>
   <message><source>Paused connector %1</source>
@@ -26082,6 +26047,8 @@
     <translation>Von %1 am %2 über einen Assistenten angefordert.</translation></message>
   <message><source>Requested on %1.</source>
     <translation>Am %1 angefordert.</translation></message>
+  <message numerus="yes"><source>Resent %1 dead letter(s) to %2</source>
+    <translation><numerusform>%1 Dead Letter erneut an %2 gesendet</numerusform><numerusform>%1 Dead Letters erneut an %2 gesendet</numerusform></translation></message>
   <message><source>Reset application %1</source>
     <translation>Anwendung %1 zurückgesetzt</translation></message>
   <message><source>Reset cluster %1</source>
@@ -26098,12 +26065,12 @@
     <translation>Connector %1 fortgesetzt</translation></message>
   <message><source>Rewound cluster %1</source>
     <translation>Cluster %1 zurückgespult</translation></message>
-  <message numerus="yes"><source>Samsa refused %Ln change(s).</source>
-    <translation><numerusform>Samsa hat %Ln Änderung abgelehnt.</numerusform><numerusform>Samsa hat %Ln Änderungen abgelehnt.</numerusform></translation></message>
   <message><source>Samsa refused it.</source>
     <translation>Samsa hat die Änderung abgelehnt.</translation></message>
   <message><source>Samsa refused it: %1</source>
     <translation>Samsa hat die Änderung abgelehnt: %1</translation></message>
+  <message numerus="yes"><source>Sent %1 message(s) to %2</source>
+    <translation><numerusform>%1 Nachricht an %2 gesendet</numerusform><numerusform>%1 Nachrichten an %2 gesendet</numerusform></translation></message>
   <message><source>Sent a message to %1</source>
     <translation>Nachricht an %1 gesendet</translation></message>
   <message><source>Sent messages to %1</source>
@@ -26114,14 +26081,10 @@
     <translation>Broker %1 gestartet</translation></message>
   <message><source>Stopped connector %1</source>
     <translation>Connector %1 gestoppt</translation></message>
-  <message><source>The cluster accepted it, and continued the work in the background.</source>
-    <translation>Der Cluster hat die Änderung angenommen und im Hintergrund weitergeführt.</translation></message>
-  <message numerus="yes"><source>The outcome of %Ln change(s) is unknown.</source>
-    <translation><numerusform>Das Ergebnis von %Ln Änderung ist unbekannt.</numerusform><numerusform>Das Ergebnis von %Ln Änderungen ist unbekannt.</numerusform></translation></message>
+  <message><source>The cluster continued it in the background.</source>
+    <translation>Der Cluster hat die Änderung im Hintergrund weitergeführt.</translation></message>
   <message><source>Took snapshot %1</source>
     <translation>Snapshot %1 erstellt</translation></message>
-  <message><source>Undo is available</source>
-    <translation>Rückgängigmachen möglich</translation></message>
   <message><source>Undo: %1</source>
     <translation>Rückgängig: %1</translation></message>
   <message><source>Unlocked %1</source>
@@ -26130,10 +26093,6 @@
     <translation>%1 ausgetragen</translation></message>
   <message><source>Viewed the masked fields of %1</source>
     <translation>Maskierte Felder von %1 angesehen</translation></message>
-  <message><source>by %1</source>
-    <translation>von %1</translation></message>
-  <message><source>unless changed again</source>
-    <translation>sofern nicht erneut geändert</translation></message>
 </context>
 <context>
   <name>ui::backups::CopiesCard</name>
@@ -26187,8 +26146,6 @@
     <translation>Sicherungspunkte</translation></message>
   <message><source>Saved in</source>
     <translation>Speicherort</translation></message>
-  <message><source>choose one to restore from</source>
-    <translation>zum Wiederherstellen einen wählen</translation></message>
 </context>
 <context>
   <name>ui::backups::RestorePanel</name>
@@ -26230,14 +26187,12 @@
     <translation>Gestoppte Gruppen machen weiter, wo sie waren.</translation></message>
   <message><source>The new topics would count towards their lag.</source>
     <translation>Die neuen Topics würden zu ihrem Lag zählen.</translation></message>
-  <message><source>Tick the topics that you want back.</source>
-    <translation>Markieren Sie die Topics, die Sie zurückhaben möchten.</translation></message>
+  <message><source>Tick the topics to restore.</source>
+    <translation>Markieren Sie die Topics, die Sie wiederherstellen möchten.</translation></message>
   <message numerus="yes"><source>Up to %1 message(s), %2.</source>
     <translation><numerusform>Bis zu %1 Nachricht, %2.</numerusform><numerusform>Bis zu %1 Nachrichten, %2.</numerusform></translation></message>
   <message><source>With them</source>
     <translation>Außerdem</translation></message>
-  <message><source>You see a plan before anything changes.</source>
-    <translation>Sie sehen einen Plan, bevor sich etwas ändert.</translation></message>
   <message><source>all of them</source>
     <translation>alle</translation></message>
 </context>
@@ -26280,8 +26235,8 @@
     <translation>Wird neu geplant…</translation></message>
   <message><source>Show the plan</source>
     <translation>Plan anzeigen</translation></message>
-  <message><source>The form changed after you asked for the plan, so nothing was done. Try again.</source>
-    <translation>Das Formular wurde geändert, nachdem Sie den Plan angefordert haben, daher ist nichts geschehen. Versuchen Sie es erneut.</translation></message>
+  <message><source>The form has changed, so nothing was done. Try again.</source>
+    <translation>Das Formular wurde geändert, daher ist nichts geschehen. Versuchen Sie es erneut.</translation></message>
   <message><source>The plan “%1” is ready. Nothing has been changed.</source>
     <translation>Der Plan „%1“ ist fertig. Es wurde nichts geändert.</translation></message>
   <message><source>Undo</source>
@@ -26406,8 +26361,6 @@
     <translation>Alle Einstellungen</translation></message>
   <message><source>Change…</source>
     <translation>Ändern…</translation></message>
-  <message><source>Double-click a setting to edit it.</source>
-    <translation>Doppelklicken Sie auf eine Einstellung, um sie zu bearbeiten.</translation></message>
   <message><source>Filter settings</source>
     <translation>Einstellungen filtern</translation></message>
   <message><source>Loading the settings</source>
@@ -26590,8 +26543,8 @@
 </context>
 <context>
   <name>ui::clusters::ClustersPage</name>
-  <message><source>Add a connection or start a local cluster, and this page shows how each one is.</source>
-    <translation>Fügen Sie eine Verbindung hinzu oder starten Sie einen lokalen Cluster. Diese Seite zeigt dann den Zustand jedes Clusters.</translation></message>
+  <message><source>Add a connection, or start a local cluster.</source>
+    <translation>Fügen Sie eine Verbindung hinzu, oder starten Sie einen lokalen Cluster.</translation></message>
   <message><source>All clusters</source>
     <translation>Alle Cluster</translation></message>
   <message><source>Connect all</source>
@@ -26630,10 +26583,8 @@
   <name>ui::compose::ComposePage</name>
   <message><source>%1 is not connected. Your draft is kept.</source>
     <translation>%1 ist nicht verbunden. Ihr Entwurf bleibt erhalten.</translation></message>
-  <message><source>%1 is stopped. Your draft is kept, and you can send it once the cluster runs.</source>
-    <translation>%1 ist gestoppt. Ihr Entwurf bleibt erhalten, und Sie können ihn senden, sobald der Cluster läuft.</translation></message>
-  <message><source>%1 on %2, partition %3, offset %4</source>
-    <translation>%1 auf %2, Partition %3, Offset %4</translation></message>
+  <message><source>%1 is stopped. Your draft is kept.</source>
+    <translation>%1 ist gestoppt. Ihr Entwurf bleibt erhalten.</translation></message>
   <message><source>%1, partition %2, offset %3</source>
     <translation>%1, Partition %2, Offset %3</translation></message>
   <message><source>Allow a value of zero bytes. To send a null value, choose Tombstone.</source>
@@ -26662,8 +26613,8 @@
     <translation>Erstellen Sie zuerst ein Topic.</translation></message>
   <message><source>Discard the draft and start again</source>
     <translation>Den Entwurf verwerfen und neu beginnen</translation></message>
-  <message><source>Draft saved at %1. It stays when you quit.</source>
-    <translation>Entwurf um %1 gespeichert. Er bleibt beim Beenden erhalten.</translation></message>
+  <message><source>Draft saved</source>
+    <translation>Entwurf gespeichert</translation></message>
   <message><source>Drafts of a production or masked cluster are not saved when you quit.</source>
     <translation>Entwürfe für Produktionscluster oder maskierte Cluster werden beim Beenden nicht gespeichert.</translation></message>
   <message><source>Fill from the schema</source>
@@ -26684,12 +26635,10 @@
     <translation>Korrigieren Sie den Wert, um zu senden.</translation></message>
   <message><source>Format</source>
     <translation>Formatieren</translation></message>
-  <message><source>From %1.</source>
-    <translation>Aus %1.</translation></message>
-  <message><source>From %1. It goes back without its failure headers; the dead letter stays.</source>
-    <translation>Aus %1. Sie geht ohne ihre Fehler-Header zurück; der Dead Letter bleibt.</translation></message>
-  <message><source>From %1. Sending creates a new message; the original stays.</source>
-    <translation>Aus %1. Das Senden erzeugt eine neue Nachricht; das Original bleibt.</translation></message>
+  <message><source>From %1, partition %2, offset %3, without its failure headers.</source>
+    <translation>Aus %1, Partition %2, Offset %3, ohne die Fehler-Header.</translation></message>
+  <message><source>From %1, partition %2, offset %3.</source>
+    <translation>Aus %1, Partition %2, Offset %3.</translation></message>
   <message><source>Go to Topics</source>
     <translation>Zu den Topics</translation></message>
   <message><source>Go to the problem</source>
@@ -26772,20 +26721,18 @@
     <translation>Der Befehl ist zu lang für die Anzeige, aber Sie können ihn kopieren.</translation></message>
   <message><source>The draft is still loading.</source>
     <translation>Der Entwurf wird noch geladen.</translation></message>
-  <message><source>The draft stays when you quit.</source>
-    <translation>Der Entwurf bleibt beim Beenden erhalten.</translation></message>
   <message><source>The samsa command that sends these messages</source>
     <translation>Der samsa-Befehl, der diese Nachrichten sendet</translation></message>
-  <message><source>The schema could not be loaded. Your draft is kept.</source>
-    <translation>Das Schema konnte nicht geladen werden. Ihr Entwurf bleibt erhalten.</translation></message>
+  <message><source>The schema could not be loaded.</source>
+    <translation>Das Schema konnte nicht geladen werden.</translation></message>
   <message><source>The schema registry could not be read, so the topic's schema is unknown: %1</source>
     <translation>Die Schema Registry konnte nicht gelesen werden, daher ist das Schema des Topics unbekannt: %1</translation></message>
   <message><source>The schema registry or the brokers are slow to answer. You can keep writing.</source>
     <translation>Die Schema Registry oder die Broker antworten langsam. Sie können weiterschreiben.</translation></message>
   <message><source>The text is not valid JSON, so it cannot be formatted.</source>
     <translation>Der Text ist kein gültiges JSON und kann daher nicht formatiert werden.</translation></message>
-  <message><source>The topic %1 does not exist. Your draft is kept: create the topic, or choose another one.</source>
-    <translation>Das Topic %1 existiert nicht. Ihr Entwurf bleibt erhalten: Erstellen Sie das Topic oder wählen Sie ein anderes.</translation></message>
+  <message><source>The topic %1 does not exist. Create it, or choose another.</source>
+    <translation>Das Topic %1 existiert nicht. Erstellen Sie es oder wählen Sie ein anderes.</translation></message>
   <message><source>The topic does not exist.</source>
     <translation>Das Topic existiert nicht.</translation></message>
   <message><source>The value cannot be edited field by field. %1</source>
@@ -26828,8 +26775,6 @@
     <translation>JSON, %1</translation></message>
   <message><source>Loading…</source>
     <translation>Wird geladen…</translation></message>
-  <message><source>No changes yet</source>
-    <translation>Noch keine Änderungen</translation></message>
   <message><source>Not checked: the registry could not be read.</source>
     <translation>Nicht geprüft: Die Registry konnte nicht gelesen werden.</translation></message>
   <message><source>Tombstone</source>
@@ -26869,10 +26814,6 @@
     <translation>Tombstone an %1 auf %2</translation></message>
   <message><source>Topic</source>
     <translation>Topic</translation></message>
-  <message><source>count, rate and placeholders</source>
-    <translation>Anzahl, Rate und Platzhalter</translation></message>
-  <message><source>timestamp and partitioner</source>
-    <translation>Zeitstempel und Partitioner</translation></message>
 </context>
 <context>
   <name>ui::compose::Fold</name>
@@ -26974,8 +26915,6 @@
     <translation>Weicht vom Feld %1 des Werts ab</translation></message>
   <message><source>From a field</source>
     <translation>Aus einem Feld</translation></message>
-  <message><source>Matches %1 in the value</source>
-    <translation>Entspricht dem Feld %1 des Werts</translation></message>
   <message><source>Take the key of each message from a field of its value</source>
     <translation>Den Key jeder Nachricht aus einem Feld ihres Werts übernehmen</translation></message>
   <message><source>The next key is %1</source>
@@ -26985,8 +26924,6 @@
 </context>
 <context>
   <name>ui::compose::KeyPastCard</name>
-  <message><source>Compaction will keep only the newest value.</source>
-    <translation>Die Compaction behält nur den neuesten Wert.</translation></message>
   <message><source>Compaction will remove these values.</source>
     <translation>Die Compaction wird diese Werte entfernen.</translation></message>
   <message><source>Edit the latest</source>
@@ -27007,8 +26944,8 @@
     <translation>Offset</translation></message>
   <message><source>Partition</source>
     <translation>Partition</translation></message>
-  <message><source>Read at %1.</source>
-    <translation>Gelesen um %1.</translation></message>
+  <message><source>Read at %1</source>
+    <translation>Gelesen um %1</translation></message>
   <message><source>Read up to 512 MB of the topic, for at most 15 seconds</source>
     <translation>Bis zu 512 MB des Topics lesen, höchstens 15 Sekunden lang</translation></message>
   <message><source>Reading the topic…</source>
@@ -27083,8 +27020,6 @@
     <translation>Als Entwurf verwenden</translation></message>
   <message><source>Value</source>
     <translation>Wert</translation></message>
-  <message><source>What you send is listed here.</source>
-    <translation>Was Sie senden, steht hier.</translation></message>
   <message><source>masked</source>
     <translation>maskiert</translation></message>
 </context>
@@ -27158,8 +27093,6 @@
     <translation>Gruppen, die dieses Topic lesen</translation></message>
   <message><source>Lag</source>
     <translation>Lag</translation></message>
-  <message><source>No group reads this topic.</source>
-    <translation>Keine Gruppe liest dieses Topic.</translation></message>
   <message><source>None is known, but there may be some.</source>
     <translation>Es sind keine bekannt, es kann aber welche geben.</translation></message>
   <message><source>State</source>
@@ -27188,8 +27121,8 @@
 </context>
 <context>
   <name>ui::connect::ConfigForm</name>
-  <message><source>Enter this value again. It may be secret, so it was not saved with the draft.</source>
-    <translation>Geben Sie diesen Wert erneut ein. Er ist möglicherweise geheim und wurde daher nicht mit dem Entwurf gespeichert.</translation></message>
+  <message><source>Enter this value again. Drafts keep no secrets.</source>
+    <translation>Geben Sie diesen Wert erneut ein. Entwürfe speichern keine Secrets.</translation></message>
   <message><source>No setting matches.</source>
     <translation>Keine Einstellung passt.</translation></message>
   <message><source>Not known to this plugin</source>
@@ -27368,8 +27301,8 @@
     <translation>Connect-Log-Level…</translation></message>
   <message><source>Connect plugins…</source>
     <translation>Connect-Plugins…</translation></message>
-  <message><source>Connect to see its connectors. Its brokers do not have to answer.</source>
-    <translation>Verbinden Sie sich, um die Connectors zu sehen. Die Broker müssen dafür nicht antworten.</translation></message>
+  <message><source>Connect to see its connectors.</source>
+    <translation>Verbinden Sie sich, um seine Connectors zu sehen.</translation></message>
   <message><source>Connectors</source>
     <translation>Connectors</translation></message>
   <message><source>Create a source or a sink from one of the worker's plugins</source>
@@ -27378,8 +27311,8 @@
     <translation>Verwerfen</translation></message>
   <message><source>Discard the draft?</source>
     <translation>Entwurf verwerfen?</translation></message>
-  <message><source>Enter the address of a Connect worker to see, create and repair its connectors here.</source>
-    <translation>Geben Sie die Adresse eines Connect-Workers ein, um seine Connectors hier anzusehen, zu erstellen und zu reparieren.</translation></message>
+  <message><source>Enter the address of a Connect worker to manage its connectors.</source>
+    <translation>Geben Sie die Adresse eines Connect-Workers ein, um seine Connectors zu verwalten.</translation></message>
   <message><source>Enter the addresses of this cluster's Connect workers</source>
     <translation>Die Adressen der Connect-Worker dieses Clusters eingeben</translation></message>
   <message><source>Filter connectors</source>
@@ -27447,8 +27380,6 @@
     <translation>Aktionen</translation></message>
   <message><source>Actions on the connector</source>
     <translation>Aktionen für den Connector</translation></message>
-  <message><source>An action applies to each one for which it makes sense.</source>
-    <translation>Eine Aktion gilt für jeden, bei dem sie sinnvoll ist.</translation></message>
   <message><source>As of %1</source>
     <translation>Stand: %1</translation></message>
   <message><source>Configuration</source>
@@ -27504,6 +27435,8 @@
     <translation>Offsets</translation></message>
   <message><source>Offsets as JSON</source>
     <translation>Offsets als JSON</translation></message>
+  <message><source>Only the entries that you change are sent. An offset of null resets its partition.</source>
+    <translation>Nur geänderte Einträge werden gesendet. Der Offset null setzt seine Partition zurück.</translation></message>
   <message><source>Partition</source>
     <translation>Partition</translation></message>
   <message><source>Reset all…</source>
@@ -27512,8 +27445,6 @@
     <translation>Auswahl zurücksetzen…</translation></message>
   <message><source>The connector has not committed any offsets.</source>
     <translation>Der Connector hat keine Offsets committet.</translation></message>
-  <message><source>The plugin decides what its partitions and offsets mean. Only the entries that you change are sent, and an offset of null resets its partition.</source>
-    <translation>Das Plugin bestimmt, was seine Partitionen und Offsets bedeuten. Nur geänderte Einträge werden gesendet, und der Offset null setzt seine Partition zurück.</translation></message>
   <message><source>The sink continues with the message at this offset.</source>
     <translation>Die Sink fährt mit der Nachricht an diesem Offset fort.</translation></message>
   <message><source>Topic</source>
@@ -27530,6 +27461,8 @@
     <translation>%1, Partition %2, Offset %3: %4</translation></message>
   <message><source>About the selected message: %1</source>
     <translation>Zur ausgewählten Nachricht: %1</translation></message>
+  <message><source>All of its tasks are running.</source>
+    <translation>Alle seine Tasks laufen.</translation></message>
   <message><source>Cancel</source>
     <translation>Abbrechen</translation></message>
   <message><source>Close</source>
@@ -27554,14 +27487,12 @@
     <translation>Fehlertoleranz</translation></message>
   <message><source>Examining the failure…</source>
     <translation>Fehler wird untersucht…</translation></message>
-  <message><source>It has no tasks, and moves no data until you resume it.</source>
-    <translation>Er hat keine Tasks und überträgt keine Daten, bis Sie ihn fortsetzen.</translation></message>
   <message><source>It moves no data until you resume it.</source>
     <translation>Er überträgt keine Daten, bis Sie ihn fortsetzen.</translation></message>
+  <message><source>It moves no data. Its settings may match nothing; see the worker's log.</source>
+    <translation>Er überträgt keine Daten. Möglicherweise passen seine Einstellungen auf nichts; Details stehen im Log des Workers.</translation></message>
   <message><source>Its tasks are not all running yet.</source>
     <translation>Noch laufen nicht alle seine Tasks.</translation></message>
-  <message><source>Kafka Connect reports that the connector and all of its tasks are running.</source>
-    <translation>Kafka Connect meldet, dass der Connector und alle seine Tasks laufen.</translation></message>
   <message><source>Lag</source>
     <translation>Lag</translation></message>
   <message><source>Main settings</source>
@@ -27572,10 +27503,8 @@
     <translation>Nachrichten, die die Ursache sein können</translation></message>
   <message><source>No lag has been measured yet</source>
     <translation>Es wurde noch kein Lag gemessen</translation></message>
-  <message><source>No worker runs the connector or one of its tasks. A rebalance causes this for a moment. If it lasts, a worker may have left.</source>
-    <translation>Kein Worker führt den Connector oder einen seiner Tasks aus. Bei einem Rebalancing kommt das kurz vor. Hält es an, ist möglicherweise ein Worker ausgeschieden.</translation></message>
-  <message><source>Not set</source>
-    <translation>Nicht gesetzt</translation></message>
+  <message><source>No worker runs it or one of its tasks. If this outlasts a rebalance, a worker may have left.</source>
+    <translation>Der Connector oder einer seiner Tasks läuft auf keinem Worker. Dauert das länger als ein Rebalancing, ist möglicherweise ein Worker ausgeschieden.</translation></message>
   <message><source>Plugin</source>
     <translation>Plugin</translation></message>
   <message><source>Restart task %1</source>
@@ -27600,16 +27529,14 @@
     <translation>Task %1</translation></message>
   <message><source>Tasks</source>
     <translation>Tasks</translation></message>
-  <message><source>The connector has started no task, so it moves no data. Its settings may match nothing; the worker's log has the details.</source>
-    <translation>Der Connector hat keinen Task gestartet und überträgt daher keine Daten. Möglicherweise passen seine Einstellungen auf nichts; Details stehen im Log des Workers.</translation></message>
   <message><source>The failure could not be examined: %1</source>
     <translation>Der Fehler konnte nicht untersucht werden: %1</translation></message>
   <message numerus="yes"><source>The sink has not committed %n message(s) before this one. A skip would pass over them too, and they may not have been delivered.</source>
     <translation><numerusform>Die Sink hat %n Nachricht vor dieser nicht committet. Sie würde ebenfalls übersprungen und wurde möglicherweise nicht zugestellt.</numerusform><numerusform>Die Sink hat %n Nachrichten vor dieser nicht committet. Sie würden ebenfalls übersprungen und wurden möglicherweise nicht zugestellt.</numerusform></translation></message>
   <message><source>The worker reports a state that Samsa does not know.</source>
     <translation>Der Worker meldet einen Zustand, den Samsa nicht kennt.</translation></message>
-  <message><source>To lose nothing else, let the sink take one message at a time. It delivers the earlier ones and fails again, exactly on this message. Then skip it, and undo the edit under Activity, because it slows the sink.</source>
-    <translation>Damit sonst nichts verloren geht, lassen Sie die Sink die Nachrichten einzeln verarbeiten. Sie stellt die früheren zu und schlägt genau bei dieser Nachricht erneut fehl. Überspringen Sie diese dann und machen Sie die Änderung unter „Aktivität“ rückgängig, da sie die Sink bremst.</translation></message>
+  <message><source>To deliver them first, let the sink take one message at a time. When it fails again, skip this message and undo that edit in History.</source>
+    <translation>Um sie zuerst zuzustellen, lassen Sie die Sink die Nachrichten einzeln verarbeiten. Wenn sie erneut fehlschlägt, überspringen Sie diese Nachricht und machen Sie die Änderung im Verlauf rückgängig.</translation></message>
   <message><source>Topic pattern</source>
     <translation>Topic-Muster</translation></message>
   <message><source>Topics</source>
@@ -27622,8 +27549,6 @@
     <translation>Warum Task %1 fehlschlug</translation></message>
   <message><source>Why the connector failed</source>
     <translation>Warum der Connector fehlschlug</translation></message>
-  <message><source>Worker's default</source>
-    <translation>Standard des Workers</translation></message>
   <message><source>the stack trace</source>
     <translation>Stacktrace</translation></message>
 </context>
@@ -27678,6 +27603,8 @@
     <translation>Verbindung hinzufügen</translation></message>
   <message><source>Cancel</source>
     <translation>Abbrechen</translation></message>
+  <message><source>Check the name and the access, and then connect.</source>
+    <translation>Prüfen Sie Name und Zugriff, und verbinden Sie sich dann.</translation></message>
   <message><source>Complete the form first</source>
     <translation>Füllen Sie zuerst das Formular aus</translation></message>
   <message><source>Connect</source>
@@ -27694,8 +27621,8 @@
     <translation>Nötig für die Passwörter von %1.</translation></message>
   <message><source>Needed for this connection's passwords.</source>
     <translation>Nötig für die Passwörter dieser Verbindung.</translation></message>
-  <message><source>Passwords are not saved. They are forgotten when Samsa closes.</source>
-    <translation>Passwörter werden nicht gespeichert. Beim Beenden vergisst Samsa sie.</translation></message>
+  <message><source>Passwords are forgotten when Samsa closes.</source>
+    <translation>Beim Beenden vergisst Samsa die Passwörter.</translation></message>
   <message><source>Passwords are saved in the keychain.</source>
     <translation>Passwörter werden im Schlüsselbund gespeichert.</translation></message>
   <message><source>Passwords are saved in the vault.</source>
@@ -27708,8 +27635,6 @@
     <translation>Entfernen…</translation></message>
   <message><source>Samsa has filled in the form. Paste again to replace it.</source>
     <translation>Samsa hat das Formular ausgefüllt. Fügen Sie erneut ein, um es zu ersetzen.</translation></message>
-  <message><source>Samsa has filled in the settings. Check the name and the access, and then connect.</source>
-    <translation>Samsa hat die Einstellungen ausgefüllt. Prüfen Sie Name und Zugriff, und verbinden Sie sich dann.</translation></message>
   <message><source>Save</source>
     <translation>Speichern</translation></message>
   <message><source>Unlock the vault…</source>
@@ -27968,10 +27893,10 @@
     <translation>Plattform</translation></message>
   <message><source>Reading the contexts of kubectl</source>
     <translation>Kontexte von kubectl werden gelesen</translation></message>
+  <message><source>Samsa finds clusters with your kubectl, and changes nothing in Kubernetes.</source>
+    <translation>Samsa findet Cluster mit Ihrem kubectl und ändert in Kubernetes nichts.</translation></message>
   <message><source>Samsa needs kubectl for this</source>
     <translation>Dafür braucht Samsa kubectl</translation></message>
-  <message><source>Samsa uses your own kubectl and its login. It finds the clusters of Strimzi and of other charts, and reaches their brokers through port-forwards. It changes nothing in Kubernetes.</source>
-    <translation>Samsa verwendet Ihr eigenes kubectl und dessen Anmeldung. Es findet die Cluster von Strimzi und anderen Charts und erreicht ihre Broker per Port-Forwarding. In Kubernetes ändert es nichts.</translation></message>
   <message><source>State</source>
     <translation>Zustand</translation></message>
   <message><source>The cluster is not ready: %1</source>
@@ -28020,10 +27945,10 @@
     <translation>%1 lässt sich nicht als Datei mit Client-Einstellungen lesen.</translation></message>
   <message><source>Client settings</source>
     <translation>Client-Einstellungen</translation></message>
+  <message><source>Paste an address or a connection string, or drop a client.properties, application.yml or .env file.</source>
+    <translation>Fügen Sie eine Adresse oder einen Connection String ein, oder legen Sie eine Datei wie client.properties, application.yml oder .env hier ab.</translation></message>
   <message><source>Paste anything</source>
     <translation>Beliebiges einfügen</translation></message>
-  <message><source>Paste anything: an address, a connection string, or a client.properties, application.yml or .env file. You can also drop a file here.</source>
-    <translation>Fügen Sie ein, was Sie haben: eine Adresse, einen Connection String oder eine Datei wie client.properties, application.yml oder .env. Sie können auch eine Datei hier ablegen.</translation></message>
 </context>
 <context>
   <name>ui::connections::PemField</name>
@@ -28205,10 +28130,10 @@
     <translation>Verlauf</translation></message>
   <message><source>Name</source>
     <translation>Name</translation></message>
-  <message><source>This connection is read-only. Until it locks again, you can make changes. Each change shows a plan first and is recorded in History.</source>
-    <translation>Diese Verbindung ist schreibgeschützt. Bis sie wieder gesperrt wird, können Sie Änderungen vornehmen. Jede Änderung zeigt zuerst einen Plan und wird im Verlauf festgehalten.</translation></message>
-  <message><source>This is a production cluster. Until it locks again, you can make changes. Each change shows a plan first and is recorded in History.</source>
-    <translation>Dies ist ein Produktionscluster. Bis er wieder gesperrt wird, können Sie Änderungen vornehmen. Jede Änderung zeigt zuerst einen Plan und wird im Verlauf festgehalten.</translation></message>
+  <message><source>This connection is read-only. You can make changes until it locks again.</source>
+    <translation>Diese Verbindung ist schreibgeschützt. Bis sie wieder gesperrt wird, können Sie Änderungen vornehmen.</translation></message>
+  <message><source>This is a production cluster. You can make changes until it locks again.</source>
+    <translation>Dies ist ein Produktionscluster. Bis er wieder gesperrt wird, können Sie Änderungen vornehmen.</translation></message>
   <message><source>Type “%1” to unlock it.</source>
     <translation>Geben Sie zum Entsperren „%1“ ein.</translation></message>
   <message><source>Unlock</source>
@@ -28238,6 +28163,8 @@
     <translation>Tresor erstellen</translation></message>
   <message><source>Creating…</source>
     <translation>Wird erstellt…</translation></message>
+  <message><source>It encrypts your saved passwords and keys. If you forget it, you must enter them again.</source>
+    <translation>Das Master-Passwort verschlüsselt Ihre gespeicherten Passwörter und Schlüssel. Wenn Sie es vergessen, müssen Sie alle erneut eingeben.</translation></message>
   <message><source>Master password</source>
     <translation>Master-Passwort</translation></message>
   <message><source>New password</source>
@@ -28246,8 +28173,6 @@
     <translation>Ältere Kopien der Tresordatei lassen sich weiterhin mit dem alten Passwort öffnen.</translation></message>
   <message><source>Repeat</source>
     <translation>Wiederholen</translation></message>
-  <message><source>Samsa stores passwords and keys in a file encrypted with this master password. If you forget it, you must enter them again.</source>
-    <translation>Samsa speichert Passwörter und Schlüssel in einer Datei, die mit diesem Master-Passwort verschlüsselt ist. Wenn Sie es vergessen, müssen Sie alle erneut eingeben.</translation></message>
   <message><source>The master password is not stored.</source>
     <translation>Das Master-Passwort wird nicht gespeichert.</translation></message>
   <message><source>The passwords do not match.</source>
@@ -28363,8 +28288,6 @@
     <translation>Wenn Ihre Anwendung eigene schreibt, benennen Sie diese. Kafka Connect schreibt sie nur mit errors.deadletterqueue.context.headers.enable=true.</translation></message>
   <message><source>Include them</source>
     <translation>Einbeziehen</translation></message>
-  <message><source>Judging by the names, its failed messages go to %1.</source>
-    <translation>Den Namen nach gehen seine fehlgeschlagenen Nachrichten an %1.</translation></message>
   <message><source>Look for dead letters among all messages of this topic</source>
     <translation>In allen Nachrichten dieses Topics nach Dead Letters suchen</translation></message>
   <message><source>Look for the dead letters of %1 in another topic</source>
@@ -28379,7 +28302,7 @@
     <translation>Kein Dead Letter ist markiert, daher gibt es nichts zu reparieren.</translation></message>
   <message><source>No dead letters in %1</source>
     <translation>Keine Dead Letters in %1</translation></message>
-  <message><source>No dead letters in what could be read</source>
+  <message><source>No dead letters in the part that could be read</source>
     <translation>Keine Dead Letters im lesbaren Teil</translation></message>
   <message><source>No recent dead letters in %1</source>
     <translation>Keine neueren Dead Letters in %1</translation></message>
@@ -28437,6 +28360,8 @@
     <translation>Diese Dead Letters konnten nicht maskiert werden und sind daher nicht aufgeführt.</translation></message>
   <message><source>They could not be masked, or the masking rules cover their failure headers. %1</source>
     <translation>Sie konnten nicht maskiert werden, oder die Maskierungsregeln erfassen ihre Fehler-Header. %1</translation></message>
+  <message><source>They probably go to %1.</source>
+    <translation>Sie landen wahrscheinlich in %1.</translation></message>
   <message><source>Tick the messages that you want to send</source>
     <translation>Markieren Sie die Nachrichten, die Sie senden möchten</translation></message>
   <message><source>Wait until these dead letters have been sent.</source>
@@ -28661,12 +28586,12 @@
 </context>
 <context>
   <name>ui::erasure::ErasuresPage</name>
+  <message><source>After you delete a key with Samsa, this page shows when its old values are gone.</source>
+    <translation>Nachdem Sie einen Key mit Samsa gelöscht haben, zeigt diese Seite, wann seine alten Werte entfernt sind.</translation></message>
   <message><source>Check again</source>
     <translation>Erneut prüfen</translation></message>
   <message><source>Checked at %1</source>
     <translation>Geprüft um %1</translation></message>
-  <message><source>Choose Delete this key… on a message. This page then says when its old values are gone.</source>
-    <translation>Wählen Sie bei einer Nachricht „Diesen Key löschen…“. Diese Seite zeigt dann, wann seine alten Werte entfernt sind.</translation></message>
   <message><source>Connecting to %1</source>
     <translation>Verbindung zu %1 wird hergestellt</translation></message>
   <message><source>Could not check the deleted keys</source>
@@ -28677,6 +28602,8 @@
     <translation>In anderen Topics suchen</translation></message>
   <message><source>Looking for the values of deleted keys</source>
     <translation>Die Werte gelöschter Keys werden gesucht</translation></message>
+  <message><source>No deleted keys to check</source>
+    <translation>Keine gelöschten Keys zu prüfen</translation></message>
   <message><source>No setting would shorten the wait of the selected key</source>
     <translation>Keine Einstellung würde die Wartezeit des ausgewählten Keys verkürzen</translation></message>
   <message><source>Plan a shorter max.compaction.lag.ms for the topic</source>
@@ -28685,8 +28612,6 @@
     <translation>Einen weiteren Tombstone für den ausgewählten Key vorbereiten</translation></message>
   <message><source>Read the topic again, and look for the values of the deleted keys</source>
     <translation>Das Topic erneut lesen und nach den Werten der gelöschten Keys suchen</translation></message>
-  <message><source>Samsa has noted no deleted key</source>
-    <translation>Samsa hat keinen gelöschten Key vermerkt</translation></message>
   <message><source>Send</source>
     <translation>Senden</translation></message>
   <message><source>Send another tombstone…</source>
@@ -28776,10 +28701,10 @@
     <translation>In neuem Tab öffnen</translation></message>
   <message><source>Open its group</source>
     <translation>Gruppe öffnen</translation></message>
+  <message><source>Parts of the flow have not been read.</source>
+    <translation>Teile des Datenflusses wurden nicht gelesen.</translation></message>
   <message><source>Problems</source>
     <translation>Probleme</translation></message>
-  <message><source>Rates are messages per second</source>
-    <translation>Raten in Nachrichten pro Sekunde</translation></message>
   <message><source>Read the cluster and its services again</source>
     <translation>Den Cluster und seine Dienste erneut lesen</translation></message>
   <message><source>Refresh</source>
@@ -28800,8 +28725,6 @@
     <translation>Nur Verbundenes anzeigen</translation></message>
   <message><source>Show what is upstream and downstream of the selection</source>
     <translation>Anzeigen, was der Auswahl vor- und nachgelagert ist</translation></message>
-  <message><source>Some parts of the flow have not been read, so Samsa cannot tell whether they have problems.</source>
-    <translation>Teile des Datenflusses wurden nicht gelesen, daher kann Samsa nicht sagen, ob es dort Probleme gibt.</translation></message>
   <message><source>Still checking for problems…</source>
     <translation>Suche nach Problemen läuft noch…</translation></message>
   <message><source>Still reading: %1</source>
@@ -29004,8 +28927,10 @@
     <translation>Sie wurde möglicherweise gelöscht oder hat noch keine Mitglieder.</translation></message>
   <message><source>It may still exist, because %1.</source>
     <translation>Möglicherweise existiert sie noch. Grund: %1.</translation></message>
-  <message><source>Its offsets may also have expired, or been deleted.</source>
-    <translation>Die Offsets der Gruppe könnten auch verfallen oder gelöscht worden sein.</translation></message>
+  <message><source>Its consumers commit without joining the group, as Flink does.</source>
+    <translation>Ihre Consumer committen, ohne der Gruppe beizutreten, wie es Flink tut.</translation></message>
+  <message><source>Its offsets may have expired or been deleted, or its consumers may store them elsewhere.</source>
+    <translation>Die Offsets der Gruppe könnten verfallen oder gelöscht worden sein, oder ihre Consumer speichern sie anderswo.</translation></message>
   <message><source>Kafka cannot remove members of a %1 group</source>
     <translation>Kafka kann aus einer Gruppe vom Typ %1 keine Mitglieder entfernen</translation></message>
   <message><source>Lag by member</source>
@@ -29016,10 +28941,10 @@
     <translation>Gruppe wird von %1 geladen</translation></message>
   <message><source>Members</source>
     <translation>Mitglieder</translation></message>
-  <message><source>Move the stopped group past this message. You see the plan first.</source>
-    <translation>Die gestoppte Gruppe hinter diese Nachricht setzen. Sie sehen zuerst den Plan.</translation></message>
-  <message><source>No active members. The group's offsets are kept until they expire.</source>
-    <translation>Keine aktiven Mitglieder. Die Offsets der Gruppe bleiben erhalten, bis sie ablaufen.</translation></message>
+  <message><source>Move the stopped group past this message</source>
+    <translation>Die gestoppte Gruppe hinter diese Nachricht setzen</translation></message>
+  <message><source>No active members</source>
+    <translation>Keine aktiven Mitglieder</translation></message>
   <message><source>No offsets committed yet</source>
     <translation>Noch keine Offsets committet</translation></message>
   <message><source>No partitions to show</source>
@@ -29054,8 +28979,6 @@
     <translation>Die erste ungelesene Nachricht</translation></message>
   <message><source>The group %1 was not found</source>
     <translation>Die Gruppe %1 wurde nicht gefunden</translation></message>
-  <message><source>The group is in use but has no members. Its consumers commit without joining, as Flink does.</source>
-    <translation>Die Gruppe wird verwendet, hat aber keine Mitglieder. Ihre Consumer committen, ohne beizutreten, wie es Flink tut.</translation></message>
   <message><source>The members could not be read: %1</source>
     <translation>Die Mitglieder konnten nicht gelesen werden: %1</translation></message>
   <message><source>The message it is stuck on</source>
@@ -29066,8 +28989,6 @@
     <translation>Die Offsets konnten nicht gelesen werden</translation></message>
   <message><source>There is no group %1</source>
     <translation>Die Gruppe %1 gibt es nicht</translation></message>
-  <message><source>They appear with the group's first commit.</source>
-    <translation>Sie erscheinen mit dem ersten Commit der Gruppe.</translation></message>
   <message><source>This group has never committed.</source>
     <translation>Diese Gruppe hat noch nie committet.</translation></message>
   <message><source>Try again</source>
@@ -29079,12 +29000,10 @@
     <translation>%1-Gruppe</translation></message>
   <message numerus="yes"><source>%1 message(s) behind in all groups</source>
     <translation><numerusform>%1 Nachricht Rückstand in allen Gruppen</numerusform><numerusform>%1 Nachrichten Rückstand in allen Gruppen</numerusform></translation></message>
-  <message numerus="yes"><source>%Ln group(s)</source>
-    <translation><numerusform>%Ln Gruppe</numerusform><numerusform>%Ln Gruppen</numerusform></translation></message>
   <message><source>A group appears when its first consumer joins or commits an offset.</source>
     <translation>Eine Gruppe erscheint, wenn ihr erster Consumer beitritt oder einen Offset committet.</translation></message>
-  <message><source>Change where this group continues reading. You see the plan first.</source>
-    <translation>Ändern, wo diese Gruppe weiterliest. Sie sehen zuerst den Plan.</translation></message>
+  <message><source>Change where this group continues reading</source>
+    <translation>Ändern, wo diese Gruppe weiterliest</translation></message>
   <message><source>Consumer groups</source>
     <translation>Consumer-Gruppen</translation></message>
   <message><source>Consumers</source>
@@ -29105,6 +29024,8 @@
     <translation>Eine Desktop-Benachrichtigung erhalten, wenn diese Gruppe in Rückstand gerät</translation></message>
   <message><source>Groups</source>
     <translation>Gruppen</translation></message>
+  <message><source>Groups may be missing, because %1.</source>
+    <translation>Möglicherweise fehlen Gruppen. Grund: %1.</translation></message>
   <message><source>Lag alert</source>
     <translation>Lag-Alarm</translation></message>
   <message><source>Loading the groups of %1</source>
@@ -29125,8 +29046,8 @@
     <translation>Die Gruppen neu laden</translation></message>
   <message><source>Reset offsets</source>
     <translation>Offsets zurücksetzen</translation></message>
-  <message><source>Restore the offsets from before the last change made here. You see the plan first.</source>
-    <translation>Die Offsets auf den Stand vor der letzten hier vorgenommenen Änderung zurücksetzen. Sie sehen zuerst den Plan.</translation></message>
+  <message><source>Restore the offsets from before the last change made here</source>
+    <translation>Die Offsets auf den Stand vor der letzten hier vorgenommenen Änderung zurücksetzen</translation></message>
   <message><source>Select a group first</source>
     <translation>Wählen Sie zuerst eine Gruppe aus</translation></message>
   <message><source>Select a single group</source>
@@ -29145,8 +29066,6 @@
     <translation>Der Cluster ist nicht verbunden</translation></message>
   <message><source>There is nothing to undo</source>
     <translation>Es gibt nichts rückgängig zu machen</translation></message>
-  <message><source>There may be some, because %1.</source>
-    <translation>Möglicherweise gibt es welche. Grund: %1.</translation></message>
   <message><source>Topology and tasks</source>
     <translation>Topologie und Tasks</translation></message>
   <message><source>Undo the last change</source>
@@ -29281,8 +29200,6 @@
     <translation>Topic</translation></message>
   <message><source>Which partitions</source>
     <translation>Welche Partitionen</translation></message>
-  <message><source>You see the plan before anything is changed.</source>
-    <translation>Sie sehen den Plan, bevor etwas geändert wird.</translation></message>
   <message><source>a number of messages back or ahead</source>
     <translation>eine Anzahl Nachrichten zurück oder vor</translation></message>
   <message><source>a point in time</source>
@@ -29520,8 +29437,8 @@
     <translation>Die Anweisung ist fehlgeschlagen</translation></message>
   <message><source>Waiting for ksqlDB</source>
     <translation>Warten auf ksqlDB</translation></message>
-  <message><source>Write a statement and press %1, or double-click a stream to query it. A statement that changes something shows its plan first.</source>
-    <translation>Schreiben Sie eine Anweisung und drücken Sie %1, oder doppelklicken Sie auf einen Stream, um ihn abzufragen. Eine ändernde Anweisung zeigt zuerst ihren Plan.</translation></message>
+  <message><source>Write a statement and press %1, or double-click a stream.</source>
+    <translation>Schreiben Sie eine Anweisung und drücken Sie %1, oder doppelklicken Sie auf einen Stream.</translation></message>
   <message><source>failed after %1</source>
     <translation>fehlgeschlagen nach %1</translation></message>
   <message><source>stopped after %1</source>
@@ -29531,8 +29448,8 @@
   <name>ui::lab::CheckupPage</name>
   <message><source>%1: </source>
     <translation>%1: </translation></message>
-  <message><source>Brokers see what was delivered, not what was processed</source>
-    <translation>Broker sehen, was zugestellt wurde, nicht, was verarbeitet wurde</translation></message>
+  <message><source>Brokers see what was delivered, not what was processed.</source>
+    <translation>Broker sehen, was zugestellt wurde, nicht, was verarbeitet wurde.</translation></message>
   <message><source>Check-up</source>
     <translation>Diagnose</translation></message>
   <message><source>Client</source>
@@ -29555,10 +29472,6 @@
     <translation>Traffic des Clients anzeigen</translation></message>
   <message><source>Show the messages</source>
     <translation>Nachrichten anzeigen</translation></message>
-  <message><source>The evidence of the selected finding appears here.</source>
-    <translation>Die Belege des ausgewählten Befunds erscheinen hier.</translation></message>
-  <message><source>There is nothing more to show.</source>
-    <translation>Mehr gibt es nicht anzuzeigen.</translation></message>
   <message><source>This evidence names no messages</source>
     <translation>Dieser Beleg nennt keine Nachrichten</translation></message>
   <message><source>This finding names no client</source>
@@ -29582,12 +29495,12 @@
     <translation>Karte der Broker und Clients</translation></message>
   <message><source>No client is connected to the brokers that answer.</source>
     <translation>Mit den antwortenden Brokern ist kein Client verbunden.</translation></message>
-  <message><source>No client is connected. Yours appear here when they connect.</source>
-    <translation>Kein Client ist verbunden. Ihre erscheinen hier, sobald sie sich verbinden.</translation></message>
   <message><source>Show the traffic of %1</source>
     <translation>Traffic von %1 anzeigen</translation></message>
   <message><source>The clients are not known yet.</source>
     <translation>Die Clients sind noch nicht bekannt.</translation></message>
+  <message><source>Your clients appear here when they connect.</source>
+    <translation>Ihre Clients erscheinen hier, sobald sie sich verbinden.</translation></message>
 </context>
 <context>
   <name>ui::lab::ConnectionsPage</name>
@@ -29603,10 +29516,10 @@
     <translation>Verbindungen</translation></message>
   <message><source>Groups</source>
     <translation>Gruppen</translation></message>
-  <message><source>No client is connected. Samsa's own are left out.</source>
-    <translation>Kein Client ist verbunden. Samsas eigene sind ausgenommen.</translation></message>
   <message><source>None found, but the list is incomplete.</source>
     <translation>Keine gefunden, aber die Liste ist unvollständig.</translation></message>
+  <message><source>None of your clients is connected.</source>
+    <translation>Keiner Ihrer Clients ist verbunden.</translation></message>
   <message><source>Requests</source>
     <translation>Anfragen</translation></message>
   <message><source>Show its requests</source>
@@ -29660,14 +29573,14 @@
     <translation>Lässt die Daten altern; Clients behalten die echte Zeit</translation></message>
   <message><source>Brokers and clients</source>
     <translation>Broker und Clients</translation></message>
-  <message><source>Brokers see what was delivered, not what was processed.</source>
-    <translation>Broker sehen, was zugestellt wurde, nicht, was verarbeitet wurde.</translation></message>
   <message><source>Check-up</source>
     <translation>Diagnose</translation></message>
   <message><source>Clear</source>
     <translation>Entfernen</translation></message>
   <message><source>Clear fault %1</source>
     <translation>Störung %1 entfernen</translation></message>
+  <message><source>Click the map to add a fault.</source>
+    <translation>Klicken Sie auf die Karte, um eine Störung hinzuzufügen.</translation></message>
   <message><source>Clock</source>
     <translation>Uhr</translation></message>
   <message><source>Connect a producer first, or start the demo</source>
@@ -29704,8 +29617,6 @@
     <translation>Ausblenden</translation></message>
   <message><source>Keep the cluster's data as it is now, to rewind to or to fork</source>
     <translation>Die Daten des Clusters im jetzigen Stand festhalten, zum Zurückspulen oder Abzweigen</translation></message>
-  <message><source>Keeps the messages, offsets, schemas and ACLs of %1 as they are now. Its brokers stand still for a moment.</source>
-    <translation>Hält Nachrichten, Offsets, Schemas und ACLs von %1 im jetzigen Stand fest. Die Broker stehen dabei kurz still.</translation></message>
   <message><source>Lab</source>
     <translation>Labor</translation></message>
   <message><source>Live</source>
@@ -29728,10 +29639,6 @@
     <translation>Seit %1 kein Problem gefunden.</translation></message>
   <message><source>None so far. An idempotent producer leaves none.</source>
     <translation>Bisher keins. Ein idempotenter Producer hinterlässt keins.</translation></message>
-  <message><source>None. Click something on the map to add one there.</source>
-    <translation>Keine. Klicken Sie in der Karte auf etwas, um dort eine hinzuzufügen.</translation></message>
-  <message><source>None. Take one to come back to this moment later.</source>
-    <translation>Keine. Erstellen Sie einen, um später zu diesem Moment zurückzukehren.</translation></message>
   <message><source>Other…</source>
     <translation>Andere…</translation></message>
   <message><source>Out of date</source>
@@ -29750,6 +29657,8 @@
     <translation>Chaos starten…</translation></message>
   <message><source>Save as a script</source>
     <translation>Als Skript speichern</translation></message>
+  <message><source>Saves all data of %1. Its brokers pause for a moment.</source>
+    <translation>Speichert alle Daten von %1. Die Broker stehen dabei kurz still.</translation></message>
   <message><source>See the duplicate</source>
     <translation>Duplikat ansehen</translation></message>
   <message><source>Show</source>
@@ -29762,10 +29671,12 @@
     <translation>Ganze Diagnose anzeigen</translation></message>
   <message><source>Snapshots</source>
     <translation>Snapshots</translation></message>
-  <message><source>Starts a new local cluster from this snapshot, on ports of its own. %1 does not change.</source>
-    <translation>Startet aus diesem Snapshot einen neuen lokalen Cluster mit eigenen Ports. %1 ändert sich nicht.</translation></message>
+  <message><source>Starts a new local cluster from this snapshot of %1.</source>
+    <translation>Startet aus diesem Snapshot von %1 einen neuen lokalen Cluster.</translation></message>
   <message><source>Tag</source>
     <translation>Name</translation></message>
+  <message><source>Take one to return to this moment later.</source>
+    <translation>Erstellen Sie einen, um später zu diesem Moment zurückzukehren.</translation></message>
   <message><source>Take snapshot</source>
     <translation>Snapshot erstellen</translation></message>
   <message><source>Takes a snapshot, then drops one answer to a producer.</source>
@@ -29782,8 +29693,6 @@
     <translation>Ohne Idempotenz wird seine Wiederholung doppelt gespeichert.</translation></message>
   <message><source>Write the active faults to a .faults file</source>
     <translation>Die aktiven Störungen in eine .faults-Datei schreiben</translation></message>
-  <message><source>click the map to add a fault</source>
-    <translation>ein Klick fügt eine Störung hinzu</translation></message>
   <message><source>damaged</source>
     <translation>beschädigt</translation></message>
   <message><source>hit</source>
@@ -29813,6 +29722,10 @@
     <translation>An Brokern</translation></message>
   <message><source>At request number</source>
     <translation>Bei Anfrage Nr.</translation></message>
+  <message><source>Be as slow and as strict as Kafka, so that no client's mistake stays hidden.</source>
+    <translation>So langsam und so streng wie Kafka sein, damit kein Fehler eines Clients verborgen bleibt.</translation></message>
+  <message><source>Behave like Kafka</source>
+    <translation>Wie Kafka verhalten</translation></message>
   <message><source>Between brokers</source>
     <translation>Zwischen Brokern</translation></message>
   <message><source>Break a disk</source>
@@ -29859,8 +29772,6 @@
     <translation>Koordinator weiter laden lassen</translation></message>
   <message><source>Kill a broker</source>
     <translation>Broker hart beenden</translation></message>
-  <message><source>Like Kafka</source>
-    <translation>Wie Kafka</translation></message>
   <message><source>Limit a link's speed</source>
     <translation>Tempo einer Leitung begrenzen</translation></message>
   <message><source>Lose a response</source>
@@ -29897,8 +29808,6 @@
     <translation>Anfrage</translation></message>
   <message><source>Restart a broker</source>
     <translation>Broker neu starten</translation></message>
-  <message><source>Samsa recovers faster than Apache Kafka, which can hide a client's mistake. With this, it is as slow and as strict as Kafka while the fault lasts.</source>
-    <translation>Samsa erholt sich schneller als Apache Kafka, was den Fehler eines Clients verdecken kann. Hiermit ist es für die Dauer der Störung so langsam und so streng wie Kafka.</translation></message>
   <message><source>Seed</source>
     <translation>Seed</translation></message>
   <message><source>Show the choices</source>
@@ -29939,8 +29848,8 @@
   <name>ui::lab::LabPage</name>
   <message><source>%1 is stopped</source>
     <translation>%1 ist gestoppt</translation></message>
-  <message><source>%1 runs Apache Kafka, whose brokers cannot be watched or given faults from the inside. You can still kill and pause them on the overview.</source>
-    <translation>%1 läuft mit Apache Kafka, dessen Broker sich nicht von innen beobachten oder stören lassen. In der Übersicht können Sie sie dennoch hart beenden und anhalten.</translation></message>
+  <message><source>%1 runs Apache Kafka. You can still kill and pause its brokers on the overview.</source>
+    <translation>%1 läuft mit Apache Kafka. In der Übersicht können Sie seine Broker dennoch hart beenden und anhalten.</translation></message>
   <message><source>Add fault</source>
     <translation>Störung hinzufügen</translation></message>
   <message><source>Break a link, a request, a disk, a broker or a group on purpose</source>
@@ -29949,14 +29858,14 @@
     <translation>%1 konnte nicht gespeichert werden: %2</translation></message>
   <message><source>Fault scripts (*.faults)</source>
     <translation>Störungsskripte (*.faults)</translation></message>
-  <message><source>It breaks brokers on purpose and rewinds their data, so it never touches a cluster elsewhere. Start a local cluster and point your application at that.</source>
-    <translation>Es stört Broker absichtlich und spult ihre Daten zurück, daher rührt es nie einen entfernten Cluster an. Starten Sie einen lokalen Cluster und richten Sie Ihre Anwendung darauf.</translation></message>
-  <message><source>Its faults and its timeline ended with it. Its data and snapshots are kept.</source>
-    <translation>Seine Störungen und seine Zeitleiste endeten mit ihm. Seine Daten und Snapshots bleiben erhalten.</translation></message>
+  <message><source>It breaks brokers on purpose. Start a local cluster, and point your application at it.</source>
+    <translation>Es stört Broker absichtlich. Starten Sie einen lokalen Cluster und richten Sie Ihre Anwendung darauf.</translation></message>
+  <message><source>Its data and snapshots are kept.</source>
+    <translation>Seine Daten und Snapshots bleiben erhalten.</translation></message>
   <message><source>Loading from %1</source>
     <translation>Wird von %1 geladen</translation></message>
-  <message><source>Plays faults that a correct application survives, with quiet periods between them, until you heal all. The same seed gives the same schedule.</source>
-    <translation>Spielt Störungen ab, die eine korrekte Anwendung übersteht, mit Ruhephasen dazwischen, bis Sie alle beheben. Derselbe Seed ergibt denselben Ablauf.</translation></message>
+  <message><source>Plays faults that a correct application survives, until you heal them. The same seed repeats a run.</source>
+    <translation>Spielt Störungen ab, die eine korrekte Anwendung übersteht, bis Sie sie beheben. Derselbe Seed wiederholt einen Lauf.</translation></message>
   <message><source>Run chaos</source>
     <translation>Chaos starten</translation></message>
   <message><source>Samsa keeps trying.</source>
@@ -30096,28 +30005,24 @@
     <translation><numerusform>Bisher %Ln Störung ausgelöst.</numerusform><numerusform>Bisher %Ln Störungen ausgelöst.</numerusform></translation></message>
   <message><source>A script is already running</source>
     <translation>Es läuft bereits ein Skript</translation></message>
+  <message><source>Behave like Kafka</source>
+    <translation>Wie Kafka verhalten</translation></message>
   <message><source>Could not open %1: %2.</source>
     <translation>%1 konnte nicht geöffnet werden: %2.</translation></message>
-  <message><source>Edit what fired</source>
-    <translation>Ablauf bearbeiten</translation></message>
-  <message><source>Fails over as slowly as Kafka, stops on a full disk, and hides nothing from clients. Run chaos turns it on while it plays.</source>
-    <translation>Schaltet so langsam um wie Kafka, stoppt bei vollem Datenträger und verbirgt nichts vor Clients. „Chaos starten“ schaltet es für seine Dauer ein.</translation></message>
+  <message><source>Edit the last run</source>
+    <translation>Letzten Lauf bearbeiten</translation></message>
+  <message><source>Failovers are as slow as Kafka's, and a full disk stops a broker. Always on during chaos runs.</source>
+    <translation>Failover dauern so lange wie bei Kafka, und ein voller Datenträger stoppt einen Broker. Bei Chaos-Läufen immer eingeschaltet.</translation></message>
   <message><source>Fault scripts</source>
     <translation>Störungsskripte</translation></message>
   <message><source>Fault scripts (*.faults);;All files (*)</source>
     <translation>Störungsskripte (*.faults);;Alle Dateien (*)</translation></message>
   <message><source>Lab</source>
     <translation>Labor</translation></message>
-  <message><source>Like Kafka</source>
-    <translation>Wie Kafka</translation></message>
-  <message><source>Loading…</source>
-    <translation>Wird geladen…</translation></message>
   <message><source>No fault has fired yet.</source>
     <translation>Noch keine Störung wurde ausgelöst.</translation></message>
   <message><source>No script is running</source>
     <translation>Es läuft kein Skript</translation></message>
-  <message><source>No script is running.</source>
-    <translation>Es läuft kein Skript.</translation></message>
   <message><source>Open a .faults file</source>
     <translation>Eine .faults-Datei öffnen</translation></message>
   <message><source>Open a script</source>
@@ -30156,18 +30061,18 @@
     <translation>Das Skript enthält einen Fehler</translation></message>
   <message><source>The script is empty</source>
     <translation>Das Skript ist leer</translation></message>
-  <message><source>This is what fired. %1 in the editor brings the previous text back.</source>
-    <translation>Dies wurde ausgelöst. %1 im Editor stellt den vorherigen Text wieder her.</translation></message>
+  <message><source>This script repeats the last run. %1 brings the previous text back.</source>
+    <translation>Dieses Skript wiederholt den letzten Lauf. %1 stellt den vorherigen Text wieder her.</translation></message>
   <message><source>What it does</source>
     <translation>Wirkung</translation></message>
-  <message><source>a new one for each run</source>
-    <translation>für jeden Lauf ein neuer</translation></message>
   <message><source>draft</source>
     <translation>Entwurf</translation></message>
+  <message><source>it is larger than 1 MB</source>
+    <translation>die Datei ist größer als 1 MB</translation></message>
   <message><source>it is not a file that can be read</source>
     <translation>es ist keine lesbare Datei</translation></message>
-  <message><source>it is not a text of at most 1 MB</source>
-    <translation>es ist kein Text von höchstens 1 MB</translation></message>
+  <message><source>random</source>
+    <translation>zufällig</translation></message>
 </context>
 <context>
   <name>ui::lab::SegmentsPage</name>
@@ -30225,12 +30130,12 @@
     <translation>Dieses Segment hat noch keine Batches auf dem Datenträger.</translation></message>
   <message><source>Topic</source>
     <translation>Topic</translation></message>
-  <message><source>all up to %1; Enter shows a batch's messages</source>
-    <translation>alle bis %1; die Eingabetaste zeigt die Nachrichten eines Batches</translation></message>
+  <message><source>all up to %1</source>
+    <translation>alle bis %1</translation></message>
   <message><source>damaged</source>
     <translation>beschädigt</translation></message>
-  <message><source>more follow; Enter shows a batch's messages</source>
-    <translation>weitere folgen; die Eingabetaste zeigt die Nachrichten eines Batches</translation></message>
+  <message><source>more follow</source>
+    <translation>weitere folgen</translation></message>
   <message><source>not compressed</source>
     <translation>unkomprimiert</translation></message>
   <message><source>on the disk of broker %1</source>
@@ -30309,8 +30214,6 @@
     <translation>%1, %L2 verworfen</translation></message>
   <message><source>%1, fault %2</source>
     <translation>%1, Störung %2</translation></message>
-  <message><source>%1, none dropped</source>
-    <translation>%1, keine verworfen</translation></message>
   <message><source>%1, so a request with keys and values is withheld.</source>
     <translation>%1, daher wird eine Anfrage mit Keys und Werten nicht angezeigt.</translation></message>
   <message><source>%L1 ms</source>
@@ -30353,8 +30256,8 @@
     <translation>Anfragen filtern</translation></message>
   <message><source>Go to the first request</source>
     <translation>Zur ersten Anfrage gehen</translation></message>
-  <message><source>Include keys and values in the requests from now on</source>
-    <translation>Ab jetzt auch die Keys und Werte der Anfragen aufzeichnen</translation></message>
+  <message><source>Include keys and values from now on. Passwords and tokens are never captured.</source>
+    <translation>Ab jetzt auch Keys und Werte aufzeichnen. Passwörter und Tokens werden nie aufgezeichnet.</translation></message>
   <message><source>Incomplete</source>
     <translation>Unvollständig</translation></message>
   <message><source>Latency</source>
@@ -30371,8 +30274,6 @@
     <translation>Nicht aufgezeichnet</translation></message>
   <message><source>Out of date</source>
     <translation>Veraltet</translation></message>
-  <message><source>Passwords and tokens are never captured</source>
-    <translation>Passwörter und Tokens werden nie aufgezeichnet</translation></message>
   <message><source>Pause</source>
     <translation>Anhalten</translation></message>
   <message><source>Pause or resume the list. Capturing ends 30 s after a pause begins</source>
@@ -30383,8 +30284,6 @@
     <translation>Anfrage</translation></message>
   <message><source>Requests</source>
     <translation>Anfragen</translation></message>
-  <message><source>Requests appear here as clients send them. Samsa's own are left out.</source>
-    <translation>Anfragen erscheinen hier, sobald Clients sie senden. Samsas eigene werden ausgelassen.</translation></message>
   <message><source>Response</source>
     <translation>Antwort</translation></message>
   <message><source>Result</source>
@@ -30425,6 +30324,8 @@
     <translation>Traffic</translation></message>
   <message><source>Which requests</source>
     <translation>Welche Anfragen</translation></message>
+  <message><source>Your clients' requests appear here.</source>
+    <translation>Die Anfragen Ihrer Clients erscheinen hier.</translation></message>
   <message><source>after %1</source>
     <translation>nach %1</translation></message>
   <message><source>only the newest are listed</source>
@@ -30506,8 +30407,8 @@
   <name>ui::localcluster::CloseDialog</name>
   <message numerus="yes"><source>%1 and %n more program(s)</source>
     <translation><numerusform>%1 und %n weiteres Programm</numerusform><numerusform>%1 und %n weitere Programme</numerusform></translation></message>
-  <message><source>Alerts stop when Samsa quits. It can keep watching without its window, and notify you on this desktop.</source>
-    <translation>Die Alarme enden, wenn Samsa beendet wird. Samsa kann ohne Fenster weiter beobachten und Sie auf diesem Desktop benachrichtigen.</translation></message>
+  <message><source>Alerts stop when Samsa quits, unless it keeps watching in the background.</source>
+    <translation>Die Alarme enden, wenn Samsa beendet wird, außer es beobachtet im Hintergrund weiter.</translation></message>
   <message><source>Cancel</source>
     <translation>Abbrechen</translation></message>
   <message><source>Close the window</source>
@@ -30563,10 +30464,10 @@
     <translation>Geben Sie pro Zeile ein NAME=WERT ein.</translation></message>
   <message><source>First port</source>
     <translation>Erster Port</translation></message>
-  <message><source>For Avro, Protobuf and JSON Schema. It has a Confluent-compatible API and stores its schemas in the cluster.</source>
-    <translation>Für Avro, Protobuf und JSON Schema. Sie hat eine Confluent-kompatible API und speichert ihre Schemas im Cluster.</translation></message>
-  <message><source>For containers, virtual machines and other machines. On each line, enter an address of this machine, a space, and the host name that clients connect to. A line with only 127.0.0.1 lets in the other users of this machine.</source>
-    <translation>Für Container, virtuelle Maschinen und andere Rechner. Geben Sie pro Zeile eine Adresse dieses Rechners, ein Leerzeichen und den Hostnamen ein, mit dem sich Clients verbinden. Eine Zeile nur mit 127.0.0.1 lässt die anderen Benutzer dieses Rechners zu.</translation></message>
+  <message><source>For Avro, Protobuf and JSON Schema, with Confluent's API.</source>
+    <translation>Für Avro, Protobuf und JSON Schema, mit der API von Confluent.</translation></message>
+  <message><source>For containers and other machines. Each line has an address of this machine and the host name that clients use. 127.0.0.1 alone admits this machine's other users.</source>
+    <translation>Für Container und andere Rechner. Jede Zeile enthält eine Adresse dieses Rechners und den Hostnamen, den Clients verwenden. 127.0.0.1 allein lässt die anderen Benutzer dieses Rechners zu.</translation></message>
   <message><source>Kafka directory</source>
     <translation>Kafka-Verzeichnis</translation></message>
   <message><source>Keep running when Samsa is closed</source>
@@ -30601,12 +30502,12 @@
     <translation>Wird gestartet…</translation></message>
   <message><source>Starts real brokers on this computer, one process each.</source>
     <translation>Startet echte Broker auf diesem Rechner, jeden als eigenen Prozess.</translation></message>
-  <message><source>The cluster gets its own CA, a certificate and the users admin and alice. This window logs in as admin automatically.</source>
-    <translation>Der Cluster erhält eine eigene CA, ein Zertifikat und die Benutzer admin und alice. Dieses Fenster meldet sich automatisch als admin an.</translation></message>
+  <message><source>The cluster gets its own CA, and the users admin and alice. Samsa logs in as admin.</source>
+    <translation>Der Cluster erhält eine eigene CA und die Benutzer admin und alice. Samsa meldet sich als admin an.</translation></message>
   <message><source>The folder with libs/. Empty: Samsa's own brokers.</source>
     <translation>Der Ordner mit libs/. Leer: Samsas Broker.</translation></message>
-  <message><source>The other brokers use the next ports. The cluster keeps its ports unless you move it.</source>
-    <translation>Die anderen Broker verwenden die folgenden Ports. Der Cluster behält seine Ports, solange Sie ihn nicht verlegen.</translation></message>
+  <message><source>The other brokers use the next ports.</source>
+    <translation>Die anderen Broker verwenden die folgenden Ports.</translation></message>
   <message><source>Use 1 to 64 letters, digits, “.”, “_” and “-”. Do not start with “.” or “-”.</source>
     <translation>Verwenden Sie 1 bis 64 Buchstaben, Ziffern, „.“, „_“ und „-“. Beginnen Sie nicht mit „.“ oder „-“.</translation></message>
   <message><source>automatic</source>
@@ -30645,10 +30546,10 @@
   <name>ui::maintenance::BrokersPage</name>
   <message><source>%1 left to copy</source>
     <translation>noch %1 zu kopieren</translation></message>
-  <message><source>%1 of %2 up</source>
-    <translation>%1 von %2 aktiv</translation></message>
   <message><source>%1 to go</source>
     <translation>noch %1</translation></message>
+  <message><source>%L1 unavailable</source>
+    <translation>%L1 nicht verfügbar</translation></message>
   <message numerus="yes"><source>%Ln leader(s) not preferred</source>
     <translation><numerusform>%Ln Leader nicht bevorzugt</numerusform><numerusform>%Ln Leader nicht bevorzugt</numerusform></translation></message>
   <message numerus="yes"><source>%Ln partition(s) moving</source>
@@ -30766,8 +30667,6 @@
 </context>
 <context>
   <name>ui::maintenance::QuotasPage</name>
-  <message numerus="yes"><source>%Ln quota(s)</source>
-    <translation><numerusform>%Ln Quota</numerusform><numerusform>%Ln Quotas</numerusform></translation></message>
   <message><source>Access</source>
     <translation>Zugriff</translation></message>
   <message><source>Add quota</source>
@@ -30807,10 +30706,6 @@
 </context>
 <context>
   <name>ui::maintenance::TransactionsPage</name>
-  <message><source>%L1 hanging</source>
-    <translation>%L1 hängend</translation></message>
-  <message><source>%L1 open</source>
-    <translation>%L1 offen</translation></message>
   <message><source>Abort transaction</source>
     <translation>Transaktion abbrechen</translation></message>
   <message><source>Discard its messages, so that read_committed consumers can continue</source>
@@ -30821,12 +30716,8 @@
     <translation>Ihre Producer ausblenden</translation></message>
   <message><source>ID or topic</source>
     <translation>ID oder Topic</translation></message>
-  <message><source>No coordinator will end them. Abort them to unblock consumers.</source>
-    <translation>Kein Koordinator wird sie beenden. Brechen Sie sie ab, damit die Consumer weiterlesen können.</translation></message>
   <message><source>No idempotent or transactional producer has written recently.</source>
     <translation>Kein idempotenter oder transaktionaler Producer hat kürzlich geschrieben.</translation></message>
-  <message><source>No transaction is open.</source>
-    <translation>Keine Transaktion ist offen.</translation></message>
   <message><source>None found, but the list is incomplete.</source>
     <translation>Keine gefunden, aber die Liste ist unvollständig.</translation></message>
   <message><source>Nothing matches the filter.</source>
@@ -30841,14 +30732,10 @@
     <translation>Wählen Sie genau eine Transaktion aus</translation></message>
   <message><source>Show its producers</source>
     <translation>Ihre Producer anzeigen</translation></message>
+  <message><source>Summary</source>
+    <translation>Zusammenfassung</translation></message>
   <message><source>Transactions</source>
     <translation>Transaktionen</translation></message>
-  <message><source>idempotent and transactional ones, until their IDs expire</source>
-    <translation>idempotente und transaktionale, bis ihre IDs ablaufen</translation></message>
-  <message><source>incomplete</source>
-    <translation>unvollständig</translation></message>
-  <message><source>read_committed consumers wait for them</source>
-    <translation>Consumer mit read_committed warten auf sie</translation></message>
 </context>
 <context>
   <name>ui::manual::ContentsList</name>
@@ -31196,6 +31083,8 @@
     <translation>Nur nach der Suche nach einem Text, der eine gültige Bedingung ist</translation></message>
   <message><source>Only after a search that missed some pasted IDs</source>
     <translation>Nur nach einer Suche, die einige eingefügte IDs nicht gefunden hat</translation></message>
+  <message><source>Only the first %1 matches are listed and sorted. Narrow the search to see the others.</source>
+    <translation>Nur die ersten %1 Treffer werden aufgelistet und sortiert. Grenzen Sie die Suche ein, um die übrigen zu sehen.</translation></message>
   <message><source>Only when a search has reached remote storage</source>
     <translation>Nur wenn eine Suche den Remote-Speicher erreicht hat</translation></message>
   <message><source>Read</source>
@@ -31216,8 +31105,6 @@
     <translation>%1 wird durchsucht</translation></message>
   <message><source>Show in which topics each pasted ID appears</source>
     <translation>Zeigen, in welchen Topics jede eingefügte ID vorkommt</translation></message>
-  <message><source>Showing %1.</source>
-    <translation>Angezeigt: %1.</translation></message>
   <message><source>Skip</source>
     <translation>Auslassen</translation></message>
   <message><source>Skip the messages that tiered storage has moved off the brokers</source>
@@ -31230,8 +31117,6 @@
     <translation>Suche stoppen</translation></message>
   <message><source>Stop the search. You can continue it later.</source>
     <translation>Die Suche stoppen. Sie können sie später fortsetzen.</translation></message>
-  <message><source>The list has only the first %1 matches that were found, and only those are sorted. Narrow the search to see the others.</source>
-    <translation>Die Liste enthält nur die ersten %1 gefundenen Treffer, und nur diese sind sortiert. Grenzen Sie die Suche ein, um die übrigen zu sehen.</translation></message>
   <message><source>The list is sorted when the search ends.</source>
     <translation>Die Liste wird sortiert, wenn die Suche endet.</translation></message>
   <message><source>The search failed</source>
@@ -31312,8 +31197,6 @@
     <translation>%1 (maskiert)</translation></message>
   <message><source>%1 has no messages within these limits: %2.</source>
     <translation>%1 enthält in diesen Grenzen keine Nachrichten: %2.</translation></message>
-  <message><source>%1 has no messages. Turn on Live to see new ones as they arrive.</source>
-    <translation>%1 enthält keine Nachrichten. Schalten Sie „Live“ ein, um neue zu sehen, sobald sie eintreffen.</translation></message>
   <message><source>%1 has too many messages to sort by %2. Search it or set a time range first.</source>
     <translation>%1 hat zu viele Nachrichten, um nach %2 zu sortieren. Durchsuchen Sie das Topic oder legen Sie zuerst einen Zeitraum fest.</translation></message>
   <message><source>%1 is no longer visible</source>
@@ -31324,8 +31207,6 @@
     <translation>%1 neuere</translation></message>
   <message><source>%1 no longer exists</source>
     <translation>%1 existiert nicht mehr</translation></message>
-  <message><source>%1, but some timestamps are out of order</source>
-    <translation>%1, aber einige Zeitstempel sind nicht in Reihenfolge</translation></message>
   <message><source>%L1 partitions could not be read, such as partition %2: %3</source>
     <translation>%L1 Partitionen konnten nicht gelesen werden, etwa Partition %2: %3</translation></message>
   <message numerus="yes"><source>%Ln loaded message(s)</source>
@@ -31440,6 +31321,8 @@
     <translation>Verspätet geschriebene Nachrichten stehen weiter unten.</translation></message>
   <message><source>Messages that were written late are further up.</source>
     <translation>Verspätet geschriebene Nachrichten stehen weiter oben.</translation></message>
+  <message><source>New messages will appear here.</source>
+    <translation>Neue Nachrichten erscheinen hier.</translation></message>
   <message><source>Newest message</source>
     <translation>Neueste Nachricht</translation></message>
   <message><source>No committed messages yet</source>
@@ -31538,10 +31421,10 @@
     <translation>Zwei ausgewählte Nachrichten nebeneinander anzeigen oder diese mit der nächsten vergleichen, die Sie in einem beliebigen Topic oder Cluster auswählen</translation></message>
   <message><source>Show why these messages failed, repair them and send them again</source>
     <translation>Zeigen, warum diese Nachrichten fehlgeschlagen sind, sie reparieren und erneut senden</translation></message>
-  <message><source>Showing %1.</source>
-    <translation>Angezeigt: %1.</translation></message>
   <message><source>Some of the selected messages are no longer loaded. Select them again.</source>
     <translation>Einige der ausgewählten Nachrichten sind nicht mehr geladen. Wählen Sie sie erneut aus.</translation></message>
+  <message><source>Some timestamps are out of order.</source>
+    <translation>Einige Zeitstempel sind nicht in zeitlicher Reihenfolge.</translation></message>
   <message><source>Sort by…</source>
     <translation>Sortieren nach…</translation></message>
   <message><source>Sort the list by a column. Choose it again to reverse the order.</source>
@@ -31643,8 +31526,6 @@
     <translation>Das Profil ist unvollständig: %1.</translation></message>
   <message><source>This topic has masking rules, so type the value into the query of Messages.</source>
     <translation>Dieses Topic hat Maskierungsregeln. Geben Sie den Wert daher in die Abfrage unter „Nachrichten“ ein.</translation></message>
-  <message><source>sample</source>
-    <translation>Stichprobe</translation></message>
 </context>
 <context>
   <name>ui::messages::SearchHistogram</name>
@@ -31792,6 +31673,8 @@
     <translation>MirrorMaker hat noch keine Checkpoints geschrieben.</translation></message>
   <message><source>Mirrors</source>
     <translation>Spiegelungen</translation></message>
+  <message><source>Mirrors appear here when MirrorMaker copies to this cluster.</source>
+    <translation>Spiegelungen erscheinen hier, wenn MirrorMaker in diesen Cluster kopiert.</translation></message>
   <message><source>More topics</source>
     <translation>Weitere Topics</translation></message>
   <message><source>No copied topic was found.</source>
@@ -31800,6 +31683,8 @@
     <translation>Keine Spiegelung gefunden</translation></message>
   <message><source>Nothing matches the filter.</source>
     <translation>Nichts passt zum Filter.</translation></message>
+  <message><source>One may exist unseen, because %1.</source>
+    <translation>Es könnte dennoch eine geben. Grund: %1.</translation></message>
   <message><source>Other cluster</source>
     <translation>Anderer Cluster</translation></message>
   <message><source>Rewind later offsets that the group has here</source>
@@ -31812,16 +31697,14 @@
     <translation>Quell-Cluster</translation></message>
   <message><source>The connection to the flow's other cluster</source>
     <translation>Die Verbindung zum anderen Cluster des Flusses</translation></message>
-  <message><source>The group continues on %1 where it stopped on %2. In doubt, it reads messages again.</source>
-    <translation>Die Gruppe liest auf %1 dort weiter, wo sie auf %2 aufgehört hat. Im Zweifel liest sie Nachrichten erneut.</translation></message>
+  <message><source>The group continues on %1 where it stopped on %2. It may read some messages twice.</source>
+    <translation>Die Gruppe liest auf %1 dort weiter, wo sie auf %2 aufgehört hat. Einige Nachrichten liest sie möglicherweise doppelt.</translation></message>
   <message><source>The source shows no topics.</source>
     <translation>Die Quelle zeigt keine Topics.</translation></message>
-  <message><source>There may be one, because %1.</source>
-    <translation>Es könnte dennoch eine geben. Grund: %1.</translation></message>
   <message><source>Topics</source>
     <translation>Topics</translation></message>
-  <message><source>When MirrorMaker copies to this cluster, its delay and the checkpoints of its groups appear here.</source>
-    <translation>Wenn MirrorMaker in diesen Cluster kopiert, erscheinen hier seine Verzögerung und die Checkpoints der Gruppen.</translation></message>
+  <message><source>all are on the target</source>
+    <translation>alle sind im Ziel</translation></message>
   <message><source>asking %1…</source>
     <translation>%1 wird abgefragt…</translation></message>
   <message><source>choose the connection to %1 to find missing topics</source>
@@ -31832,16 +31715,12 @@
     <translation>unvollständig: %1</translation></message>
   <message><source>missing topics are unknown: %1</source>
     <translation>fehlende Topics sind unbekannt: %1</translation></message>
-  <message><source>none is missing on the target</source>
-    <translation>im Ziel fehlt keines</translation></message>
   <message><source>not chosen</source>
     <translation>nicht gewählt</translation></message>
   <message><source>optional: topics without a checkpoint</source>
     <translation>optional: Topics ohne Checkpoint</translation></message>
   <message><source>the flow no longer exists</source>
     <translation>der Fluss existiert nicht mehr</translation></message>
-  <message><source>where each group can continue on the target</source>
-    <translation>wo jede Gruppe im Ziel weiterlesen kann</translation></message>
 </context>
 <context>
   <name>ui::overview::AttentionCard</name>
@@ -32104,8 +31983,8 @@
 </context>
 <context>
   <name>ui::overview::HappenedCard</name>
-  <message><source>Before that, the group had another problem from %1 on.</source>
-    <translation>Davor hatte die Gruppe ab %1 ein anderes Problem.</translation></message>
+  <message><source>It followed another problem, which began at %1.</source>
+    <translation>Es folgte auf ein anderes Problem (Beginn: %1).</translation></message>
   <message><source>No earlier problems.</source>
     <translation>Keine früheren Probleme.</translation></message>
   <message><source>Show %1 more</source>
@@ -32432,12 +32311,16 @@
     <translation>Maskierung</translation></message>
   <message><source>Masking: %1</source>
     <translation>Maskierung: %1</translation></message>
-  <message><source>Messages</source>
-    <translation>Nachrichten</translation></message>
+  <message><source>Options</source>
+    <translation>Optionen</translation></message>
   <message><source>Partitioner</source>
     <translation>Partitioner</translation></message>
+  <message><source>Preview</source>
+    <translation>Vorschau</translation></message>
   <message><source>Schemas</source>
     <translation>Schemas</translation></message>
+  <message><source>Schemas, partitioner and masking</source>
+    <translation>Schemas, Partitioner, Maskierung</translation></message>
   <message><source>Send again</source>
     <translation>Erneut senden</translation></message>
   <message><source>Send again from %1</source>
@@ -32497,8 +32380,8 @@
     <translation>Die Maskierungsregeln von %1 werden gelesen…</translation></message>
   <message><source>Start</source>
     <translation>Starten</translation></message>
-  <message><source>This copy had a condition or a selection of messages, which was not saved. Enter a condition, or select the messages again.</source>
-    <translation>Diese Kopie hatte eine Bedingung oder eine Auswahl von Nachrichten, die nicht gespeichert wurde. Geben Sie eine Bedingung ein oder wählen Sie die Nachrichten erneut aus.</translation></message>
+  <message><source>This copy had a condition or a selection that was not saved.</source>
+    <translation>Diese Kopie hatte eine Bedingung oder eine Auswahl, die nicht gespeichert wurde.</translation></message>
   <message><source>This selection is no longer available. Select the messages again.</source>
     <translation>Diese Auswahl ist nicht mehr verfügbar. Wählen Sie die Nachrichten erneut aus.</translation></message>
   <message><source>To leave out duplicates, name one field, such as value.orderId, key or headers.id.</source>
@@ -32537,6 +32420,8 @@
     <translation>Wählen…</translation></message>
   <message><source>Detect the format</source>
     <translation>Format erkennen</translation></message>
+  <message><source>Encoding</source>
+    <translation>Kodierung</translation></message>
   <message><source>Enter the target topic.</source>
     <translation>Geben Sie das Ziel-Topic ein.</translation></message>
   <message><source>File</source>
@@ -32589,6 +32474,8 @@
     <translation>Schemas</translation></message>
   <message><source>Target</source>
     <translation>Ziel</translation></message>
+  <message><source>The encoding of a file that has no byte order mark</source>
+    <translation>Die Kodierung einer Datei ohne Byte Order Mark</translation></message>
   <message><source>This cluster has no schema registry, so nothing can be encoded.</source>
     <translation>Dieser Cluster hat keine Schema Registry, daher kann nichts kodiert werden.</translation></message>
   <message><source>Value message type</source>
@@ -32655,18 +32542,14 @@
     <translation>Fehlgeschlagen: %1</translation></message>
   <message><source>Key %1</source>
     <translation>Key %1</translation></message>
-  <message><source>No key</source>
-    <translation>Kein Key</translation></message>
+  <message><source>No key (partition %1, offset %2)</source>
+    <translation>Kein Key (Partition %1, Offset %2)</translation></message>
   <message><source>Reading…</source>
     <translation>Wird gelesen…</translation></message>
-  <message><source>The first of these offsets hold no committed message.</source>
-    <translation>An den ersten dieser Offsets liegt keine committete Nachricht.</translation></message>
-  <message><source>These are the first %1.</source>
-    <translation>Dies sind die ersten %1.</translation></message>
+  <message><source>The first offsets hold no committed message.</source>
+    <translation>An den ersten Offsets liegt keine committete Nachricht.</translation></message>
   <message><source>Value of the message</source>
     <translation>Wert der Nachricht</translation></message>
-  <message><source>partition %1, offset %2</source>
-    <translation>Partition %1, Offset %2</translation></message>
 </context>
 <context>
   <name>ui::replay::ReplayPage</name>
@@ -32696,8 +32579,6 @@
     <translation>%1 importieren</translation></message>
   <message><source>It is running</source>
     <translation>Er läuft</translation></message>
-  <message><source>It keeps running if you close this tab.</source>
-    <translation>Der Vorgang läuft weiter, wenn Sie diesen Tab schließen.</translation></message>
   <message><source>Last run</source>
     <translation>Letzter Lauf</translation></message>
   <message><source>Make the plan again, with the messages that have arrived since</source>
@@ -32712,10 +32593,6 @@
     <translation>Anhalten</translation></message>
   <message><source>Pause after the current batch. Press again to continue.</source>
     <translation>Nach dem aktuellen Batch anhalten. Zum Fortsetzen erneut drücken.</translation></message>
-  <message><source>Plan is up to date.</source>
-    <translation>Der Plan ist aktuell.</translation></message>
-  <message><source>Plan is up to date. Nothing has been written yet.</source>
-    <translation>Der Plan ist aktuell. Es wurde noch nichts geschrieben.</translation></message>
   <message><source>Plan without transactions. No message is lost, but after a crash some may arrive twice.</source>
     <translation>Ohne Transaktionen planen. Keine Nachricht geht verloren, aber nach einem Absturz können einige doppelt ankommen.</translation></message>
   <message><source>Progress</source>
@@ -32742,6 +32619,8 @@
     <translation>Nur die ersten Nachrichten jedes Topics senden. Die übrigen lassen sich danach senden.</translation></message>
   <message><source>Send without transactions</source>
     <translation>Ohne Transaktionen senden</translation></message>
+  <message><source>Sending continues if you close this tab.</source>
+    <translation>Das Senden läuft weiter, wenn Sie diesen Tab schließen.</translation></message>
   <message><source>Sending has already started</source>
     <translation>Das Senden hat bereits begonnen</translation></message>
   <message><source>Show as a command</source>
@@ -32766,51 +32645,33 @@
     <translation>Diese Nachrichten wurden gesendet</translation></message>
   <message><source>Try %1 first</source>
     <translation>Erst %1 testen</translation></message>
-  <message><source>Updating the plan…</source>
-    <translation>Der Plan wird aktualisiert…</translation></message>
   <message><source>Without transactions</source>
     <translation>Ohne Transaktionen</translation></message>
-  <message><source>is being applied</source>
-    <translation>wird angewendet</translation></message>
-  <message><source>outdated, updating…</source>
-    <translation>veraltet, wird aktualisiert…</translation></message>
+  <message><source>sending…</source>
+    <translation>wird gesendet…</translation></message>
   <message><source>up to %1</source>
     <translation>bis zu %1</translation></message>
+  <message><source>updating…</source>
+    <translation>wird aktualisiert…</translation></message>
 </context>
 <context>
   <name>ui::replay::SchemasSection</name>
-  <message><source>Already on the target</source>
-    <translation>Bereits im Ziel</translation></message>
-  <message><source>GUID</source>
-    <translation>GUID</translation></message>
+  <message><source>Already registered</source>
+    <translation>Bereits registriert</translation></message>
   <message><source>Keep conflicting schema IDs</source>
     <translation>Widersprüchliche Schema-IDs behalten</translation></message>
+  <message><source>New, as version %1</source>
+    <translation>Neu, als Version %1</translation></message>
+  <message><source>On the target</source>
+    <translation>Auf dem Ziel</translation></message>
   <message><source>Register missing schemas and rewrite the IDs</source>
     <translation>Fehlende Schemas registrieren und die IDs umschreiben</translation></message>
-  <message><source>Sampled</source>
-    <translation>Stichprobe</translation></message>
   <message><source>Schemas to copy</source>
     <translation>Zu kopierende Schemas</translation></message>
-  <message><source>Source ID</source>
-    <translation>Quell-ID</translation></message>
-  <message><source>Source subject</source>
-    <translation>Quell-Subject</translation></message>
-  <message><source>Target ID</source>
-    <translation>Ziel-ID</translation></message>
-  <message><source>The sampled messages name no schemas.</source>
-    <translation>Die Nachrichten der Stichprobe nennen keine Schemas.</translation></message>
+  <message><source>Subject</source>
+    <translation>Subject</translation></message>
   <message><source>Version</source>
     <translation>Version</translation></message>
-  <message><source>What happens</source>
-    <translation>Was geschieht</translation></message>
-  <message><source>Will be registered as version %1</source>
-    <translation>Wird als Version %1 registriert</translation></message>
-  <message><source>earlier</source>
-    <translation>früher</translation></message>
-  <message><source>new</source>
-    <translation>neu</translation></message>
-  <message><source>reference</source>
-    <translation>Referenz</translation></message>
   <message><source>unknown</source>
     <translation>unbekannt</translation></message>
 </context>
@@ -32870,8 +32731,8 @@
     <translation>Wählen Sie zuerst einen Befund</translation></message>
   <message><source>Findings to show</source>
     <translation>Anzuzeigende Befunde</translation></message>
-  <message><source>Fix the chosen finding. You see the plan first.</source>
-    <translation>Den gewählten Befund beheben. Sie sehen zuerst den Plan.</translation></message>
+  <message><source>Fix the chosen finding</source>
+    <translation>Den gewählten Befund beheben</translation></message>
   <message><source>Fix…</source>
     <translation>Beheben…</translation></message>
   <message><source>Open</source><comment>Findings that are not accepted</comment>
@@ -32922,18 +32783,12 @@
     <translation>Änderung</translation></message>
   <message><source>Changes</source>
     <translation>Änderungen</translation></message>
-  <message><source>Consumers</source>
-    <translation>Consumer</translation></message>
   <message><source>Field</source>
     <translation>Feld</translation></message>
   <message><source>No field changed.</source>
     <translation>Kein Feld wurde geändert.</translation></message>
   <message><source>Readers on v%1</source>
     <translation>Leser mit v%1</translation></message>
-  <message><source>The registry checks this direction, because the subject is backward compatible.</source>
-    <translation>Dieses Subject verlangt Rückwärtskompatibilität, daher wird diese Richtung geprüft.</translation></message>
-  <message><source>The registry checks this direction, because the subject is forward compatible.</source>
-    <translation>Dieses Subject verlangt Vorwärtskompatibilität, daher wird diese Richtung geprüft.</translation></message>
   <message><source>The registry does not check this direction.</source>
     <translation>Die Registry prüft diese Richtung nicht.</translation></message>
   <message numerus="yes"><source>This change may break %n consumer group(s).</source>
@@ -32986,8 +32841,6 @@
     <translation>Quelltext</translation></message>
   <message><source>Table</source>
     <translation>Tabelle</translation></message>
-  <message><source>The values are made up.</source>
-    <translation>Die Werte sind erfunden.</translation></message>
   <message><source>This schema has no fields.</source>
     <translation>Dieses Schema hat keine Felder.</translation></message>
   <message><source>Type</source>
@@ -33042,8 +32895,6 @@
     <translation>%1 ist größer als 1 MB und damit zu groß für eine Registry.</translation></message>
   <message><source>Add</source>
     <translation>Hinzufügen</translation></message>
-  <message><source>Add a field or edit the schema. This card then shows what the change does to readers, and which consumer groups it may break.</source>
-    <translation>Fügen Sie ein Feld hinzu oder bearbeiten Sie das Schema. Hier sehen Sie dann, was die Änderung für Leser bedeutet und welche Consumer-Gruppen daran scheitern können.</translation></message>
   <message><source>Adds an optional field to the schema below</source>
     <translation>Fügt dem Schema unten ein optionales Feld hinzu</translation></message>
   <message><source>Cancel</source>
@@ -33054,6 +32905,8 @@
     <translation>Verwerfen</translation></message>
   <message><source>Discard this schema?</source>
     <translation>Dieses Schema verwerfen?</translation></message>
+  <message><source>Edit the schema to see what the change does to readers.</source>
+    <translation>Bearbeiten Sie das Schema, um zu sehen, was die Änderung für Leser bedeutet.</translation></message>
   <message><source>Enter a subject.</source>
     <translation>Geben Sie ein Subject ein.</translation></message>
   <message><source>Enter or open a schema.</source>
@@ -33086,8 +32939,8 @@
     <translation>Datei öffnen…</translation></message>
   <message><source>Open a schema</source>
     <translation>Schema öffnen</translation></message>
-  <message><source>Optional. Type name, subject and version, as in: %1</source>
-    <translation>Optional. Typname, Subject und Version, zum Beispiel: %1</translation></message>
+  <message><source>Optional, such as %1</source>
+    <translation>Optional, etwa %1</translation></message>
   <message><source>References</source>
     <translation>Referenzen</translation></message>
   <message><source>Samsa cannot tell which readers this breaks, because it cannot parse version %1: %2</source>
@@ -33102,8 +32955,6 @@
     <translation>Plan anzeigen</translation></message>
   <message><source>Subject</source>
     <translation>Subject</translation></message>
-  <message><source>The registry checks the schema as you type. Nothing is registered yet.</source>
-    <translation>Die Registry prüft das Schema während der Eingabe. Noch wird nichts registriert.</translation></message>
   <message><source>The registry would accept it.</source>
     <translation>Die Registry würde es annehmen.</translation></message>
   <message><source>The registry would refuse it: %1</source>
@@ -33119,8 +32970,6 @@
     <translation><numerusform>%n Subject</numerusform><numerusform>%n Subjects</numerusform></translation></message>
   <message><source>Add or change a field, and see which consumers that would break</source>
     <translation>Ein Feld hinzufügen oder ändern und sehen, welche Consumer daran scheitern würden</translation></message>
-  <message><source>All names were searched, but fields only in the %1 of %2 subjects that are loaded.</source>
-    <translation>Alle Namen wurden durchsucht, Felder aber nur in den geladenen Subjects (%1 von %2).</translation></message>
   <message><source>Cancel</source>
     <translation>Abbrechen</translation></message>
   <message><source>Check its address in the connection, and that it is running.</source>
@@ -33145,8 +32994,10 @@
     <translation>Endgültig löschen…</translation></message>
   <message><source>Delete…</source>
     <translation>Löschen…</translation></message>
-  <message><source>Enter the registry's address in the connection settings to see its schemas here.</source>
-    <translation>Geben Sie die Adresse der Registry in den Verbindungseinstellungen ein, um hier ihre Schemas zu sehen.</translation></message>
+  <message><source>Enter its address in the connection.</source>
+    <translation>Geben Sie ihre Adresse in der Verbindung ein.</translation></message>
+  <message><source>Fields were searched in only %1 of %2 subjects.</source>
+    <translation>Felder wurden nur in %1 von %2 Subjects durchsucht.</translation></message>
   <message><source>Filter the list</source>
     <translation>Liste filtern</translation></message>
   <message><source>For %1.</source>
@@ -33157,6 +33008,8 @@
     <translation>Für Subjects ohne eigene Stufe</translation></message>
   <message><source>It is already deleted</source>
     <translation>Es ist bereits gelöscht</translation></message>
+  <message><source>It stores your producers' Avro, Protobuf and JSON schemas.</source>
+    <translation>Sie speichert die Avro-, Protobuf- und JSON-Schemas Ihrer Producer.</translation></message>
   <message><source>Level</source>
     <translation>Stufe</translation></message>
   <message><source>List subjects that were deleted and can be restored</source>
@@ -33181,8 +33034,8 @@
     <translation>Alte Nachrichten bleiben lesbar, und das Schema lässt sich wiederherstellen</translation></message>
   <message><source>Open its topic</source>
     <translation>Topic öffnen</translation></message>
-  <message><source>Producers register a schema with their first message. You can also register one here.</source>
-    <translation>Producer registrieren ein Schema mit ihrer ersten Nachricht. Sie können auch hier eines registrieren.</translation></message>
+  <message><source>Producers register a schema with their first message.</source>
+    <translation>Producer registrieren ein Schema mit ihrer ersten Nachricht.</translation></message>
   <message><source>Refresh</source>
     <translation>Aktualisieren</translation></message>
   <message><source>Register the first schema of a subject</source>
@@ -33207,8 +33060,6 @@
     <translation>Mit diesem Schema geschriebene Nachrichten anzeigen</translation></message>
   <message><source>Show the plan</source>
     <translation>Plan anzeigen</translation></message>
-  <message><source>Start one for this cluster to store your producers' Avro, Protobuf and JSON schemas.</source>
-    <translation>Starten Sie eine für diesen Cluster, um die Avro-, Protobuf- und JSON-Schemas Ihrer Producer zu speichern.</translation></message>
   <message><source>The registry has not said whether an earlier version has this ID.</source>
     <translation>Die Registry hat nicht mitgeteilt, ob eine frühere Version diese ID hat.</translation></message>
   <message><source>The schema has not been loaded</source>
@@ -33257,26 +33108,24 @@
 </context>
 <context>
   <name>ui::schemas::SubjectUse</name>
-  <message><source>Consumer groups of %1: %2.</source>
-    <translation>Consumer-Gruppen von %1: %2.</translation></message>
-  <message><source>No consumer group reads %1. Samsa cannot see consumers without a group.</source>
-    <translation>Keine Consumer-Gruppe liest %1. Consumer ohne Gruppe sieht Samsa nicht.</translation></message>
+  <message><source>No consumer group reads %1.</source>
+    <translation>Keine Consumer-Gruppe liest %1.</translation></message>
+  <message><source>No topic was found that uses this subject.</source>
+    <translation>Es wurde kein Topic gefunden, das dieses Subject nutzt.</translation></message>
+  <message><source>Samsa cannot see consumers without a group.</source>
+    <translation>Consumer ohne Gruppe sieht Samsa nicht.</translation></message>
   <message><source>Samsa cannot see which version a group's code uses.</source>
     <translation>Samsa sieht nicht, welche Version der Code einer Gruppe verwendet.</translation></message>
   <message><source>Samsa cannot tell which consumer groups read %1.</source>
     <translation>Samsa kann nicht feststellen, welche Consumer-Gruppen %1 lesen.</translation></message>
-  <message><source>Samsa found no topic that uses this subject, so it cannot name its consumers.</source>
-    <translation>Samsa hat kein Topic gefunden, das dieses Subject nutzt, und kann daher dessen Consumer nicht nennen.</translation></message>
   <message><source>Samsa has not seen all consumer groups, so there may be others.</source>
     <translation>Samsa hat nicht alle Consumer-Gruppen gesehen, es kann also weitere geben.</translation></message>
-  <message><source>Those that move to version %1 are at risk with older messages.</source>
-    <translation>Consumer, die auf Version %1 wechseln, können an älteren Nachrichten scheitern.</translation></message>
-  <message><source>Those that use version %1 are at risk once producers switch.</source>
-    <translation>Consumer mit Version %1 können scheitern, sobald die Producer umstellen.</translation></message>
-  <message><source>Those that use version %1 keep working.</source>
-    <translation>Consumer mit Version %1 funktionieren weiterhin.</translation></message>
-  <message><source>Update those that use version %1 before producers switch.</source>
-    <translation>Aktualisieren Sie Consumer mit Version %1, bevor die Producer umstellen.</translation></message>
+  <message><source>Update %1 from version %2 before producers switch.</source>
+    <translation>Aktualisieren Sie %1 von Version %2 auf die neuere, bevor die Producer umstellen.</translation></message>
+  <message><source>With either version, some messages are a risk for %1.</source>
+    <translation>Mit jeder der beiden Versionen sind einige Nachrichten ein Risiko für %1.</translation></message>
+  <message><source>With version %2, older messages are a risk for %1.</source>
+    <translation>Mit Version %2 sind ältere Nachrichten ein Risiko für %1.</translation></message>
 </context>
 <context>
   <name>ui::schemas::SubjectView</name>
@@ -33305,18 +33154,18 @@
     <translation>Seine Nachrichten können nicht gelesen werden: %1</translation></message>
   <message><source>Its messages were not read.</source>
     <translation>Seine Nachrichten wurden nicht gelesen.</translation></message>
+  <message><source>Kafka has not listed its topics yet.</source>
+    <translation>Kafka hat seine Topics noch nicht aufgelistet.</translation></message>
   <message><source>Name</source>
     <translation>Name</translation></message>
-  <message><source>No use found. Samsa looks for a topic with the subject's name, and for schemas that refer to it.</source>
-    <translation>Keine Nutzung gefunden. Samsa sucht nach einem Topic mit dem Namen des Subjects und nach Schemas, die darauf verweisen.</translation></message>
+  <message><source>No topic has its name, and no schema refers to it.</source>
+    <translation>Kein Topic trägt den Namen des Subjects, und kein Schema verweist darauf.</translation></message>
   <message><source>Not found</source>
     <translation>Nicht gefunden</translation></message>
   <message><source>Reading its latest messages…</source>
     <translation>Neueste Nachrichten werden gelesen…</translation></message>
   <message><source>Reads %1</source>
     <translation>Liest %1</translation></message>
-  <message><source>The cluster's topics are not known, because Kafka has not answered.</source>
-    <translation>Die Topics des Clusters sind unbekannt, weil Kafka nicht geantwortet hat.</translation></message>
   <message><source>Through another schema</source>
     <translation>Über ein anderes Schema</translation></message>
   <message><source>Use</source>
@@ -33441,18 +33290,18 @@
     <translation>Anhand der Keys erkennen</translation></message>
   <message><source>Detected %1</source>
     <translation>Erkannt: %1</translation></message>
-  <message><source>It is detected for each topic separately.</source>
-    <translation>Er wird für jedes Topic einzeln erkannt.</translation></message>
   <message><source>Keep partitions</source>
     <translation>Partitionen behalten</translation></message>
   <message><source>Messages per second</source>
     <translation>Nachrichten pro Sekunde</translation></message>
   <message><source>No rate limit</source>
     <translation>Kein Limit</translation></message>
+  <message><source>Not detected</source>
+    <translation>Nicht erkannt</translation></message>
   <message><source>Partitioner</source>
     <translation>Partitioner</translation></message>
-  <message><source>The maximum number of messages to send per second. You can change it while they are being sent.</source>
-    <translation>Die Höchstzahl der Nachrichten pro Sekunde. Sie können sie während des Sendens ändern.</translation></message>
+  <message><source>You can change the limit while messages are being sent.</source>
+    <translation>Sie können das Limit während des Sendens ändern.</translation></message>
 </context>
 <context>
   <name>ui::sending::PlanCard</name>
@@ -33460,10 +33309,6 @@
     <translation>Plan</translation></message>
   <message><source>Result</source>
     <translation>Ergebnis</translation></message>
-  <message><source>updates as groups read</source>
-    <translation>aktualisiert sich, während Gruppen lesen</translation></message>
-  <message><source>updates as you type</source>
-    <translation>folgt Ihrer Eingabe</translation></message>
 </context>
 <context>
   <name>ui::sending::TargetTopicField</name>
@@ -33482,14 +33327,6 @@
 </context>
 <context>
   <name>ui::settings::SettingsPage</name>
-  <message numerus="yes"><source>%n read-only</source>
-    <translation><numerusform>%n schreibgeschützt</numerusform><numerusform>%n schreibgeschützt</numerusform></translation></message>
-  <message numerus="yes"><source>%n set here</source>
-    <translation><numerusform>%n hier gesetzt</numerusform><numerusform>%n hier gesetzt</numerusform></translation></message>
-  <message numerus="yes"><source>%n setting(s)</source>
-    <translation><numerusform>%n Einstellung</numerusform><numerusform>%n Einstellungen</numerusform></translation></message>
-  <message numerus="yes"><source>%n setting(s) with different values per broker. Choose a broker to see them.</source>
-    <translation><numerusform>%n Einstellung hat je nach Broker andere Werte. Wählen Sie einen Broker, um sie zu sehen.</numerusform><numerusform>%n Einstellungen haben je nach Broker andere Werte. Wählen Sie einen Broker, um sie zu sehen.</numerusform></translation></message>
   <message numerus="yes"><source>%n unapplied change(s)</source>
     <translation><numerusform>%n offene Änderung</numerusform><numerusform>%n offene Änderungen</numerusform></translation></message>
   <message><source>All brokers</source>
@@ -33506,6 +33343,8 @@
     <translation>Broker-Einstellungen</translation></message>
   <message><source>Brokers</source>
     <translation>Broker</translation></message>
+  <message><source>Choose a broker to see the values that differ.</source>
+    <translation>Wählen Sie einen Broker, um die abweichenden Werte zu sehen.</translation></message>
   <message><source>Discard</source>
     <translation>Verwerfen</translation></message>
   <message><source>Editable only</source>
@@ -33526,12 +33365,8 @@
     <translation>Einstellungen</translation></message>
   <message><source>The cluster is not connected</source>
     <translation>Der Cluster ist nicht verbunden</translation></message>
-  <message><source>These values apply to every broker that has none of its own.</source>
-    <translation>Diese Werte gelten für jeden Broker, der keine eigenen hat.</translation></message>
   <message><source>Undo all edits on this page</source>
     <translation>Alle Bearbeitungen auf dieser Seite zurücknehmen</translation></message>
-  <message><source>Values set on this broker override the values for all brokers.</source>
-    <translation>Auf diesem Broker gesetzte Werte haben Vorrang vor den Werten für alle Broker.</translation></message>
   <message><source>no broker is up</source>
     <translation>kein Broker läuft</translation></message>
   <message><source>settings of all brokers</source>
@@ -34117,16 +33952,14 @@
   <name>ui::sql::SqlPage</name>
   <message><source>%1 messages read, at most %2 left</source>
     <translation>%1 Nachrichten gelesen, höchstens %2 übrig</translation></message>
-  <message><source>Ask your topics with SQL</source>
-    <translation>Topics mit SQL abfragen</translation></message>
+  <message><source>All rows must be messages of one topic. If the query reads several, select the column topic too.</source>
+    <translation>Alle Zeilen müssen Nachrichten desselben Topics sein. Liest die Abfrage mehrere, wählen Sie auch die Spalte topic aus.</translation></message>
   <message><source>Chart</source>
     <translation>Diagramm</translation></message>
   <message><source>Draw the numbers of the rows as bars</source>
     <translation>Die Zahlen der Zeilen als Balken zeichnen</translation></message>
-  <message><source>Each row must be a message of the same topic. If the query reads several, it needs the column topic.</source>
-    <translation>Jede Zeile muss eine Nachricht desselben Topics sein. Liest die Abfrage mehrere, braucht sie die Spalte topic.</translation></message>
-  <message><source>Each topic is a table with partition, offset, timestamp, key, value, headers and its top-level fields. latest('topic') has the newest value of each key. Press %1 to run.</source>
-    <translation>Jedes Topic ist eine Tabelle mit partition, offset, timestamp, key, value, headers und seinen Feldern der obersten Ebene. latest('topic') enthält den neuesten Wert jedes Keys. %1 führt die Abfrage aus.</translation></message>
+  <message><source>Each topic is a table. Press %1 to run.</source>
+    <translation>Jedes Topic ist eine Tabelle. Drücken Sie zum Ausführen %1.</translation></message>
   <message><source>End the running query</source>
     <translation>Die laufende Abfrage beenden</translation></message>
   <message><source>Examples</source>
@@ -34141,12 +33974,14 @@
     <translation>Es läuft keine Abfrage</translation></message>
   <message><source>No topics are listed</source>
     <translation>Keine Topics aufgelistet</translation></message>
-  <message><source>Only committed messages</source>
-    <translation>Nur committete Nachrichten</translation></message>
   <message><source>Open the message</source>
     <translation>Nachricht öffnen</translation></message>
+  <message><source>Query your topics</source>
+    <translation>Topics abfragen</translation></message>
   <message><source>Ran at %1 in %2</source>
     <translation>Um %1 in %2 ausgeführt</translation></message>
+  <message><source>Read committed</source>
+    <translation>Read committed</translation></message>
   <message><source>Reading the topics…</source>
     <translation>Topics werden gelesen…</translation></message>
   <message><source>Run</source>
@@ -34165,8 +34000,6 @@
     <translation>SQL</translation></message>
   <message><source>Save the rows that are shown</source>
     <translation>Die angezeigten Zeilen speichern</translation></message>
-  <message><source>Search all topics for one ID</source>
-    <translation>Alle Topics nach einer ID durchsuchen</translation></message>
   <message><source>Select a row that is one message</source>
     <translation>Wählen Sie eine Zeile aus, die genau einer Nachricht entspricht</translation></message>
   <message><source>Select rows that are messages</source>
@@ -34199,8 +34032,6 @@
     <translation>Die Topics sind nicht bekannt</translation></message>
   <message><source>Topics and fields</source>
     <translation>Topics und Felder</translation></message>
-  <message><source>Trace an ID</source>
-    <translation>ID verfolgen</translation></message>
   <message><source>Write a query first</source>
     <translation>Schreiben Sie zuerst eine Abfrage</translation></message>
   <message><source>running</source>
@@ -34212,6 +34043,8 @@
     <translation>Über den Cluster</translation></message>
   <message><source>Could not be read. Try again</source>
     <translation>Nicht lesbar. Erneut versuchen</translation></message>
+  <message><source>Double-click to insert %1</source>
+    <translation>Ein Doppelklick fügt %1 ein</translation></message>
   <message><source>In every topic</source>
     <translation>In jedem Topic</translation></message>
   <message><source>Looking for fields…</source>
@@ -34230,8 +34063,6 @@
     <translation>Topic oder Feld</translation></message>
   <message><source>Topics and their fields</source>
     <translation>Topics und ihre Felder</translation></message>
-  <message><source>Types come from a sample. Double-click to insert a name.</source>
-    <translation>Die Typen stammen aus einer Stichprobe. Ein Doppelklick fügt einen Namen ein.</translation></message>
   <message><source>boolean</source>
     <translation>boolesch</translation></message>
   <message><source>date</source>
@@ -34352,8 +34183,6 @@
     <translation>Keine Unterschiede gefunden</translation></message>
   <message><source>No file is chosen</source>
     <translation>Keine Datei gewählt</translation></message>
-  <message><source>Nothing changes until you apply the file and confirm the plan.</source>
-    <translation>Nichts ändert sich, bis Sie die Datei anwenden und den Plan bestätigen.</translation></message>
   <message><source>Selected difference</source>
     <translation>Ausgewählter Unterschied</translation></message>
   <message><source>The comparison is not ready yet.</source>
@@ -34526,10 +34355,10 @@
     <translation><numerusform>%Ln Subject</numerusform><numerusform>%Ln Subjects</numerusform></translation></message>
   <message numerus="yes"><source>%Ln topic(s)</source>
     <translation><numerusform>%Ln Topic</numerusform><numerusform>%Ln Topics</numerusform></translation></message>
-  <message><source>A comparison shows how the cluster differs from a state file. Nothing changes until you apply the file.</source>
-    <translation>Ein Vergleich zeigt, wie der Cluster von einer Zustandsdatei abweicht. Nichts ändert sich, bis Sie die Datei anwenden.</translation></message>
   <message><source>ACL %1</source>
     <translation>ACL %1</translation></message>
+  <message><source>An export contains no messages and no passwords.</source>
+    <translation>Ein Export enthält keine Nachrichten und keine Passwörter.</translation></message>
   <message><source>Cannot be applied</source>
     <translation>Nicht anwendbar</translation></message>
   <message><source>Cluster %1</source>
@@ -34558,8 +34387,6 @@
     <translation>Wenn Sie eine Zeile übertragen, erhält %1, was %2 hat.</translation></message>
   <message><source>Quota of %1</source>
     <translation>Quota von %1</translation></message>
-  <message><source>Save the export in Git. Later, compare a cluster with the file to see what has changed, or apply the file to set up another cluster. An export contains no messages and no passwords.</source>
-    <translation>Legen Sie den Export in Git ab. Vergleichen Sie später einen Cluster mit der Datei, um Änderungen zu sehen, oder wenden Sie die Datei an, um einen weiteren Cluster einzurichten. Ein Export enthält keine Nachrichten und keine Passwörter.</translation></message>
   <message><source>Schemas of %1</source>
     <translation>Schemas von %1</translation></message>
   <message><source>Seed of %1</source>
@@ -34639,8 +34466,8 @@
     <translation>Mindestens %1 ohne Nachrichten</translation></message>
   <message><source>No messages in this period</source>
     <translation>Keine Nachrichten in diesem Zeitraum</translation></message>
-  <message><source>Reconstructed from the cluster</source>
-    <translation>Aus dem Cluster rekonstruiert</translation></message>
+  <message><source>Reconstructed from timestamps</source>
+    <translation>Aus Zeitstempeln rekonstruiert</translation></message>
   <message><source>Selected: %1, %2.</source>
     <translation>Ausgewählt: %1, %2.</translation></message>
   <message><source>Source</source>
@@ -34657,19 +34484,13 @@
     <translation>Vorwoche</translation></message>
   <message><source>a week earlier, smoothed</source>
     <translation>Vorwoche, geglättet</translation></message>
-  <message><source>per %1, by message timestamp</source>
-    <translation>pro %1, nach Zeitstempel</translation></message>
-  <message><source>reconstructed</source>
-    <translation>rekonstruiert</translation></message>
-  <message><source>watched</source>
-    <translation>beobachtet</translation></message>
+  <message><source>per %1</source>
+    <translation>pro %1</translation></message>
 </context>
 <context>
   <name>ui::topics::ActivityPage</name>
   <message><source>Clear the selection</source>
     <translation>Auswahl aufheben</translation></message>
-  <message><source>Counted from offsets, by message timestamp</source>
-    <translation>Anhand der Offsets gezählt, nach Zeitstempel</translation></message>
   <message><source>Drag over the bars to select a period</source>
     <translation>Ziehen Sie über die Balken, um einen Zeitraum auszuwählen</translation></message>
   <message><source>Earlier activity could not be loaded.</source>
@@ -34678,18 +34499,6 @@
     <translation>Die frühere Aktivität ist noch nicht geladen</translation></message>
   <message><source>Earlier activity is unknown until the cluster answers.</source>
     <translation>Die frühere Aktivität ist unbekannt, bis der Cluster antwortet.</translation></message>
-  <message><source>In this period</source>
-    <translation>In diesem Zeitraum</translation></message>
-  <message><source>Last 15 minutes</source>
-    <translation>Letzte 15 Minuten</translation></message>
-  <message><source>Last 24 hours</source>
-    <translation>Letzte 24 Stunden</translation></message>
-  <message><source>Last 6 hours</source>
-    <translation>Letzte 6 Stunden</translation></message>
-  <message><source>Last 7 days</source>
-    <translation>Letzte 7 Tage</translation></message>
-  <message><source>Last hour</source>
-    <translation>Letzte Stunde</translation></message>
   <message><source>List the messages of the selected bars, or of the whole period</source>
     <translation>Die Nachrichten der ausgewählten Balken oder des ganzen Zeitraums auflisten</translation></message>
   <message><source>List the number of messages for each bar</source>
@@ -34722,6 +34531,8 @@
     <translation>Diagnose, Partitionen und Mitglieder der Gruppe anzeigen</translation></message>
   <message><source>Show the keys of the busiest partition</source>
     <translation>Die Keys der aktivsten Partition anzeigen</translation></message>
+  <message><source>Summary</source>
+    <translation>Zusammenfassung</translation></message>
   <message><source>There are no messages in this period</source>
     <translation>In diesem Zeitraum gibt es keine Nachrichten</translation></message>
   <message><source>Updated at %1</source>
@@ -34845,29 +34656,6 @@
     <translation>orders</translation></message>
 </context>
 <context>
-  <name>ui::topics::HeadlineCard</name>
-  <message><source>Kept for</source>
-    <translation>Retention</translation></message>
-  <message><source>Newest timestamp</source>
-    <translation>Neuester Zeitstempel</translation></message>
-  <message><source>Summary</source>
-    <translation>Zusammenfassung</translation></message>
-  <message><source>as of %1</source>
-    <translation>Stand %1</translation></message>
-  <message><source>no time limit</source>
-    <translation>unbefristet</translation></message>
-  <message><source>none</source><comment>last message</comment>
-    <translation>keine</translation></message>
-  <message><source>oldest is from %1</source>
-    <translation>älteste: %1</translation></message>
-  <message><source>or later</source><comment>last message</comment>
-    <translation>oder später</translation></message>
-  <message><source>the topic is empty</source>
-    <translation>das Topic ist leer</translation></message>
-  <message><source>unknown</source>
-    <translation>unbekannt</translation></message>
-</context>
-<context>
   <name>ui::topics::KeyExample</name>
   <message><source>%1 more</source>
     <translation>%1 weitere</translation></message>
@@ -34913,10 +34701,6 @@
     <translation>%1 lokal</translation></message>
   <message numerus="yes"><source>%1 message(s)</source>
     <translation><numerusform>%1 Nachricht</numerusform><numerusform>%1 Nachrichten</numerusform></translation></message>
-  <message numerus="yes"><source>%Ln partition(s)</source>
-    <translation><numerusform>%Ln Partition</numerusform><numerusform>%Ln Partitionen</numerusform></translation></message>
-  <message><source>Kafka does not report remote sizes</source>
-    <translation>Kafka meldet keine Remote-Größen</translation></message>
   <message><source>Loading…</source>
     <translation>Wird geladen…</translation></message>
   <message><source>Older messages are in remote storage.</source>
@@ -34936,10 +34720,6 @@
 </context>
 <context>
   <name>ui::topics::ReadersCard</name>
-  <message numerus="yes"><source>%Ln group(s)</source>
-    <translation><numerusform>%Ln Gruppe</numerusform><numerusform>%Ln Gruppen</numerusform></translation></message>
-  <message numerus="yes"><source>%Ln group(s). There may be more, because %1.</source>
-    <translation><numerusform>%Ln Gruppe. Möglicherweise gibt es weitere. Grund: %1.</numerusform><numerusform>%Ln Gruppen. Möglicherweise gibt es weitere. Grund: %1.</numerusform></translation></message>
   <message><source>Behind</source>
     <translation>Rückstand</translation></message>
   <message><source>Diagnosis</source>
@@ -34956,10 +34736,8 @@
     <translation>Mitglieder</translation></message>
   <message><source>Members with partitions of this topic</source>
     <translation>Mitglieder mit Partitionen dieses Topics</translation></message>
-  <message><source>No group reads this topic. Consumers without a group are not listed.</source>
-    <translation>Keine Gruppe liest dieses Topic. Consumer ohne Gruppe werden nicht aufgelistet.</translation></message>
-  <message><source>No known group reads this topic. There may be some, because %1.</source>
-    <translation>Keine bekannte Gruppe liest dieses Topic. Möglicherweise gibt es welche. Grund: %1.</translation></message>
+  <message><source>No consumer group</source>
+    <translation>Keine Consumer-Gruppe</translation></message>
   <message><source>Over all topics of the group. Each line has its own scale, and is hatched where it is unknown.</source>
     <translation>Über alle Topics der Gruppe. Jede Linie hat ihre eigene Skala und ist schraffiert, wo sie unbekannt ist.</translation></message>
   <message><source>State</source>
@@ -34968,12 +34746,12 @@
     <translation>Zustand in Kafka</translation></message>
   <message><source>The age of the oldest unread message in this topic</source>
     <translation>Das Alter der ältesten ungelesenen Nachricht in diesem Topic</translation></message>
-  <message><source>The cluster has not listed its groups yet.</source>
-    <translation>Der Cluster hat seine Gruppen noch nicht aufgelistet.</translation></message>
   <message><source>The hatched time is unknown. The group's page says why.</source>
     <translation>Die schraffierte Zeit ist unbekannt. Die Seite der Gruppe nennt den Grund.</translation></message>
   <message><source>Time behind in this period</source>
     <translation>Zeitrückstand im Zeitraum</translation></message>
+  <message><source>Unknown</source>
+    <translation>Unbekannt</translation></message>
   <message><source>Unread messages in this topic</source>
     <translation>Ungelesene Nachrichten in diesem Topic</translation></message>
   <message><source>Who reads it</source>
@@ -34981,30 +34759,20 @@
 </context>
 <context>
   <name>ui::topics::SelectionPanel</name>
-  <message><source>Already read by</source>
-    <translation>Schon gelesen von</translation></message>
-  <message><source>Busiest %1</source>
-    <translation>Spitze pro %1</translation></message>
   <message><source>Clear</source>
     <translation>Aufheben</translation></message>
-  <message><source>In partition %1</source>
-    <translation>In Partition %1</translation></message>
-  <message><source>Nearly all read by</source>
-    <translation>Fast ganz gelesen von</translation></message>
+  <message><source>Not yet read by %1</source>
+    <translation>Noch nicht gelesen von %1</translation></message>
+  <message><source>Read by %1</source>
+    <translation>Gelesen von %1</translation></message>
   <message><source>Selected</source>
     <translation>Auswahl</translation></message>
   <message><source>Selected period</source>
     <translation>Ausgewählter Zeitraum</translation></message>
-  <message><source>These groups have committed all of the messages, except some of the last minute.</source>
-    <translation>Diese Gruppen haben alle Nachrichten committet, bis auf einige der letzten Minute.</translation></message>
-  <message><source>These groups have committed offsets past the messages.</source>
-    <translation>Diese Gruppen haben Offsets hinter den Nachrichten committet.</translation></message>
-  <message><source>These groups have not committed past all of the messages: %1</source>
-    <translation>Diese Gruppen haben noch nicht über alle Nachrichten hinaus committet: %1</translation></message>
-  <message><source>This counts messages by when they arrived. The list selects them by timestamp, so it may show fewer.</source>
-    <translation>Hier werden Nachrichten nach ihrer Ankunftszeit gezählt. Die Liste wählt sie nach Zeitstempel aus und zeigt daher möglicherweise weniger.</translation></message>
-  <message><source>This partition got the most messages.</source>
-    <translation>Diese Partition erhielt die meisten Nachrichten.</translation></message>
+  <message><source>Some messages of the last minute are still unread.</source>
+    <translation>Einige Nachrichten der letzten Minute sind noch ungelesen.</translation></message>
+  <message><source>The list selects messages by timestamp, so it may show fewer.</source>
+    <translation>Die Liste wählt Nachrichten nach Zeitstempel aus und zeigt daher möglicherweise weniger.</translation></message>
   <message><source>Whole period</source>
     <translation>Ganzer Zeitraum</translation></message>
 </context>
@@ -35099,16 +34867,10 @@
     <translation>Bereinigung</translation></message>
   <message><source>Compaction is off until you apply this.</source>
     <translation>Die Compaction ist aus, bis Sie dies anwenden.</translation></message>
-  <message><source>Compaction is off.</source>
-    <translation>Die Compaction ist aus.</translation></message>
-  <message><source>Compaction is on.</source>
-    <translation>Die Compaction ist an.</translation></message>
   <message><source>Discard</source>
     <translation>Verwerfen</translation></message>
   <message><source>No settings were edited</source>
     <translation>Keine Einstellung wurde bearbeitet</translation></message>
-  <message><source>Nothing changes until you apply this.</source>
-    <translation>Nichts ändert sich, bis Sie dies anwenden.</translation></message>
   <message numerus="yes"><source>Review %n change(s)…</source>
     <translation><numerusform>%n Änderung prüfen…</numerusform><numerusform>%n Änderungen prüfen…</numerusform></translation></message>
   <message><source>Review changes…</source>
@@ -35121,8 +34883,6 @@
     <translation>Topic %1.</translation></message>
   <message><source>Undo all edits on this page</source>
     <translation>Alle Bearbeitungen auf dieser Seite zurücknehmen</translation></message>
-  <message><source>what Kafka keeps of this topic</source>
-    <translation>was Kafka von diesem Topic behält</translation></message>
 </context>
 <context>
   <name>ui::topics::TopicsPage</name>

@@ -617,8 +617,6 @@
   <name>MaskDialog</name>
   <message numerus="yes"><source>%n message(s) could not be decoded.</source>
     <translation><numerusform>%n message could not be decoded.</numerusform><numerusform>%n messages could not be decoded.</numerusform></translation></message>
-  <message numerus="yes"><source>Sampled %n message(s). Check the other fields yourself.</source>
-    <translation><numerusform>Sampled %n message. Check the other fields yourself.</numerusform><numerusform>Sampled %n messages. Check the other fields yourself.</numerusform></translation></message>
 </context>
 <context>
   <name>Masking</name>
@@ -664,10 +662,10 @@
   <name>Problem</name>
   <message numerus="yes"><source>%1 backup(s)</source>
     <translation><numerusform>%1 backup</numerusform><numerusform>%1 backups</numerusform></translation></message>
-  <message numerus="yes"><source>%1 holds %2 dead letter(s) that are still to be sent again.</source>
-    <translation><numerusform>%1 holds %2 dead letter that is still to be sent again.</numerusform><numerusform>%1 holds %2 dead letters that are still to be sent again.</numerusform></translation></message>
-  <message numerus="yes"><source>%1 message(s) of %2 failed in %3 and are still to be sent again.</source>
-    <translation><numerusform>%1 message of %2 failed in %3 and is still to be sent again.</numerusform><numerusform>%1 messages of %2 failed in %3 and are still to be sent again.</numerusform></translation></message>
+  <message numerus="yes"><source>%1 has %2 open dead letter(s).</source>
+    <translation><numerusform>%1 has %2 open dead letter.</numerusform><numerusform>%1 has %2 open dead letters.</numerusform></translation></message>
+  <message numerus="yes"><source>%1 message(s) of %2 failed in %3.</source>
+    <translation><numerusform>%1 message of %2 failed in %3.</numerusform><numerusform>%1 messages of %2 failed in %3.</numerusform></translation></message>
   <message numerus="yes"><source>%1 partition(s)</source>
     <translation><numerusform>%1 partition</numerusform><numerusform>%1 partitions</numerusform></translation></message>
   <message numerus="yes"><source>%Ln dead letter(s) waited in %1.</source>
@@ -916,8 +914,8 @@
     <translation><numerusform>%Ln consumer group</numerusform><numerusform>%Ln consumer groups</numerusform></translation></message>
   <message numerus="yes"><source>%Ln problem(s) are muted: %1.</source>
     <translation><numerusform>%Ln problem is muted: %1.</numerusform><numerusform>%Ln problems are muted: %1.</numerusform></translation></message>
-  <message numerus="yes"><source>%Ln problem(s) look fine now, and Samsa is checking that they stay that way: %1.</source>
-    <translation><numerusform>%Ln problem looks fine now, and Samsa is checking that it stays that way: %1.</numerusform><numerusform>%Ln problems look fine now, and Samsa is checking that they stay that way: %1.</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln problem(s) look fine now: %1.</source>
+    <translation><numerusform>%Ln problem looks fine now: %1.</numerusform><numerusform>%Ln problems look fine now: %1.</numerusform></translation></message>
 </context>
 <context>
   <name>app::desktop::InterruptedReplays</name>
@@ -948,8 +946,6 @@
     <translation><numerusform>%Ln ACL</numerusform><numerusform>%Ln ACLs</numerusform></translation></message>
   <message numerus="yes"><source>%Ln ACL(s) matching nothing</source>
     <translation><numerusform>%Ln ACL matching nothing</numerusform><numerusform>%Ln ACLs matching nothing</numerusform></translation></message>
-  <message numerus="yes"><source>%Ln principal(s)</source>
-    <translation><numerusform>%Ln principal</numerusform><numerusform>%Ln principals</numerusform></translation></message>
 </context>
 <context>
   <name>ui::access::GrantDialog</name>
@@ -979,11 +975,6 @@
     <translation><numerusform>%n selected rule</numerusform><numerusform>%n selected rules</numerusform></translation></message>
 </context>
 <context>
-  <name>ui::applications::ApplicationsPage</name>
-  <message numerus="yes"><source>%Ln application(s)</source>
-    <translation><numerusform>%Ln application</numerusform><numerusform>%Ln applications</numerusform></translation></message>
-</context>
-<context>
   <name>ui::audit::AuditPage</name>
   <message numerus="yes"><source>Exported %n change(s) to %1</source>
     <translation><numerusform>Exported %n change to %1</numerusform><numerusform>Exported %n changes to %1</numerusform></translation></message>
@@ -995,22 +986,10 @@
 </context>
 <context>
   <name>ui::audit::Wording</name>
-  <message numerus="yes"><source>%L1 of %Ln change(s) were applied</source>
-    <translation><numerusform>%L1 of %Ln change was applied</numerusform><numerusform>%L1 of %Ln changes were applied</numerusform></translation></message>
-  <message numerus="yes"><source>%Ln change(s) failed.</source>
-    <translation><numerusform>%Ln change failed.</numerusform><numerusform>%Ln changes failed.</numerusform></translation></message>
-  <message numerus="yes"><source>%Ln change(s) have not finished.</source>
-    <translation><numerusform>%Ln change has not finished.</numerusform><numerusform>%Ln changes have not finished.</numerusform></translation></message>
-  <message numerus="yes"><source>%Ln change(s) left something out.</source>
-    <translation><numerusform>%Ln change left something out.</numerusform><numerusform>%Ln changes left something out.</numerusform></translation></message>
-  <message numerus="yes"><source>%Ln change(s) were applied</source>
-    <translation><numerusform>%Ln change was applied</numerusform><numerusform>%Ln changes were applied</numerusform></translation></message>
-  <message numerus="yes"><source>%Ln entry(s) record an unlock or a read of messages.</source>
-    <translation><numerusform>%Ln entry records an unlock or a read of messages.</numerusform><numerusform>%Ln entries record unlocks or reads of messages.</numerusform></translation></message>
-  <message numerus="yes"><source>Samsa refused %Ln change(s).</source>
-    <translation><numerusform>Samsa refused %Ln change.</numerusform><numerusform>Samsa refused %Ln changes.</numerusform></translation></message>
-  <message numerus="yes"><source>The outcome of %Ln change(s) is unknown.</source>
-    <translation><numerusform>The outcome of %Ln change is unknown.</numerusform><numerusform>The outcome of %Ln changes is unknown.</numerusform></translation></message>
+  <message numerus="yes"><source>Resent %1 dead letter(s) to %2</source>
+    <translation><numerusform>Resent %1 dead letter to %2</numerusform><numerusform>Resent %1 dead letters to %2</numerusform></translation></message>
+  <message numerus="yes"><source>Sent %1 message(s) to %2</source>
+    <translation><numerusform>Sent %1 message to %2</numerusform><numerusform>Sent %1 messages to %2</numerusform></translation></message>
 </context>
 <context>
   <name>ui::backups::RestorePanel</name>
@@ -1091,8 +1070,6 @@
   <name>ui::groups::GroupsPage</name>
   <message numerus="yes"><source>%1 message(s) behind in all groups</source>
     <translation><numerusform>%1 message behind in all groups</numerusform><numerusform>%1 messages behind in all groups</numerusform></translation></message>
-  <message numerus="yes"><source>%Ln group(s)</source>
-    <translation><numerusform>%Ln group</numerusform><numerusform>%Ln groups</numerusform></translation></message>
   <message numerus="yes"><source>Delete %n group(s)</source>
     <translation><numerusform>Delete %n group</numerusform><numerusform>Delete %n groups</numerusform></translation></message>
   <message numerus="yes"><source>Now %1 message(s) behind.</source>
@@ -1162,11 +1139,6 @@
     <translation><numerusform>%Ln leader not preferred</numerusform><numerusform>%Ln leaders not preferred</numerusform></translation></message>
   <message numerus="yes"><source>%Ln partition(s) moving</source>
     <translation><numerusform>%Ln partition moving</numerusform><numerusform>%Ln partitions moving</numerusform></translation></message>
-</context>
-<context>
-  <name>ui::maintenance::QuotasPage</name>
-  <message numerus="yes"><source>%Ln quota(s)</source>
-    <translation><numerusform>%Ln quota</numerusform><numerusform>%Ln quotas</numerusform></translation></message>
 </context>
 <context>
   <name>ui::manual::ContentsList</name>
@@ -1293,14 +1265,6 @@
 </context>
 <context>
   <name>ui::settings::SettingsPage</name>
-  <message numerus="yes"><source>%n read-only</source>
-    <translation><numerusform>%n read-only</numerusform><numerusform>%n read-only</numerusform></translation></message>
-  <message numerus="yes"><source>%n set here</source>
-    <translation><numerusform>%n set here</numerusform><numerusform>%n set here</numerusform></translation></message>
-  <message numerus="yes"><source>%n setting(s)</source>
-    <translation><numerusform>%n setting</numerusform><numerusform>%n settings</numerusform></translation></message>
-  <message numerus="yes"><source>%n setting(s) with different values per broker. Choose a broker to see them.</source>
-    <translation><numerusform>%n setting with different values per broker. Choose a broker to see them.</numerusform><numerusform>%n settings with different values per broker. Choose a broker to see them.</numerusform></translation></message>
   <message numerus="yes"><source>%n unapplied change(s)</source>
     <translation><numerusform>%n unapplied change</numerusform><numerusform>%n unapplied changes</numerusform></translation></message>
 </context>
@@ -1395,15 +1359,6 @@
   <name>ui::topics::PartitionsPage</name>
   <message numerus="yes"><source>%1 message(s)</source>
     <translation><numerusform>%1 message</numerusform><numerusform>%1 messages</numerusform></translation></message>
-  <message numerus="yes"><source>%Ln partition(s)</source>
-    <translation><numerusform>%Ln partition</numerusform><numerusform>%Ln partitions</numerusform></translation></message>
-</context>
-<context>
-  <name>ui::topics::ReadersCard</name>
-  <message numerus="yes"><source>%Ln group(s)</source>
-    <translation><numerusform>%Ln group</numerusform><numerusform>%Ln groups</numerusform></translation></message>
-  <message numerus="yes"><source>%Ln group(s). There may be more, because %1.</source>
-    <translation><numerusform>%Ln group. There may be more, because %1.</numerusform><numerusform>%Ln groups. There may be more, because %1.</numerusform></translation></message>
 </context>
 <context>
   <name>ui::topics::TopicActions</name>

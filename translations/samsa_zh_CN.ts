@@ -668,10 +668,10 @@
     <translation>%1 不显示用户</translation></message>
   <message><source>%1 has no authorizer</source>
     <translation>%1 没有授权器</translation></message>
+  <message><source>Anyone who can connect has full access.</source>
+    <translation>任何能连接的人都拥有完全访问权限。</translation></message>
   <message><source>Anyone who can connect has full access. To use ACLs, add three settings to every broker and controller, and restart them one at a time. Clients keep their access to a topic until it gets its first ACL.</source>
     <translation>任何能连接的人都拥有完全访问权限。要使用 ACL，请为每个 Broker 和控制器添加三项配置，并逐个重启。在主题获得第一条 ACL 之前，客户端仍可访问它。</translation></message>
-  <message><source>Anyone who can connect has full access. Turn on ACLs to give users their own logins and permissions.</source>
-    <translation>任何能连接的人都拥有完全访问权限。启用 ACL 即可为用户分配各自的登录身份和权限。</translation></message>
   <message><source>As of %1. Could not refresh: %2</source>
     <translation>截至 %1。无法刷新：%2</translation></message>
   <message><source>Could not load the ACLs</source>
@@ -789,8 +789,6 @@
     <translation>此后恢复正常。</translation></message>
   <message><source>Before that, it got about %1.</source>
     <translation>此前约为%1。</translation></message>
-  <message><source>Before that, the group had another problem from %1 on.</source>
-    <translation>在此之前，该组自 %1 起存在另一个问题。</translation></message>
   <message><source>Both members were replaced</source>
     <translation>两个成员均被替换</translation></message>
   <message><source>By default it shows the last 24 hours. It counts offsets by message timestamp, so Samsa need not have been running. A step says why it is approximate or unknown, and an unknown one is null. A terminal shows a chart, and a pipe gets a table.</source>
@@ -815,6 +813,8 @@
     <translation>组 %1</translation></message>
   <message><source>Group %1 in topic %2</source>
     <translation>主题 %2 中的组 %1</translation></message>
+  <message><source>It followed another problem, which began at %1.</source>
+    <translation>此前还有另一个问题，始于 %1。</translation></message>
   <message><source>It is recovering.</source>
     <translation>正在恢复。</translation></message>
   <message><source>It was %1.</source>
@@ -943,6 +943,8 @@
     <translation>组。</translation></message>
   <message><source>The hatched time is unknown, because %1.</source>
     <translation>斜线时段的数据未知。原因：%1。</translation></message>
+  <message><source>The instance IDs stayed the same, and the client IDs changed.</source>
+    <translation>实例 ID 未变，客户端 ID 已改变。</translation></message>
   <message><source>The lag</source>
     <translation>积压</translation></message>
   <message><source>The lag grew in %1.</source>
@@ -1051,8 +1053,6 @@
     <translation>消息被跳过</translation></message>
   <message><source>new members joined</source>
     <translation>新成员加入</translation></message>
-  <message><source>none a week earlier</source>
-    <translation>一周前没有</translation></message>
   <message><source>one message every %1</source>
     <translation>每 %1 一条消息</translation></message>
   <message><source>only a part of the step is known</source>
@@ -1099,6 +1099,17 @@
     <translation>未读消息届时可能已被删除</translation></message>
   <message><source>written</source>
     <translation>写入</translation></message>
+</context>
+<context>
+  <name>ActivityText</name>
+  <message><source>Newest timestamp</source>
+    <translation>最新时间戳</translation></message>
+  <message><source>Not every partition's newest message is known.</source>
+    <translation>部分分区的最新消息未知。</translation></message>
+  <message><source>Retention</source>
+    <translation>保留</translation></message>
+  <message><source>no time limit</source>
+    <translation>无时间限制</translation></message>
 </context>
 <context>
   <name>Alerts</name>
@@ -1480,6 +1491,8 @@
     <translation>组状态</translation></message>
   <message><source>Internal topics</source>
     <translation>内部主题</translation></message>
+  <message><source>It may not belong to this application, because %1.</source>
+    <translation>可能不属于此应用。原因：%1。</translation></message>
   <message><source>Java's client always verifies certificates, so it needs the brokers' CA.</source>
     <translation>Java 客户端始终验证证书，因此需要 Broker 的 CA。</translation></message>
   <message><source>KAFKA_KEYSTORE_FILE is one PEM file with the client's key, in PKCS#8, and its certificate.</source>
@@ -1488,8 +1501,6 @@
     <translation>4.0 及以上版本的 Kafka 客户端需要在系统属性 %1 中指定令牌端点。</translation></message>
   <message><source>Kind</source>
     <translation>类型</translation></message>
-  <message><source>Known only for exactly-once applications</source>
-    <translation>仅精确一次的应用可知</translation></message>
   <message><source>Known since</source>
     <translation>已知起始时间</translation></message>
   <message><source>Lag</source>
@@ -1689,8 +1700,6 @@
 </context>
 <context>
   <name>Attempt</name>
-  <message><source>%1-%2 at offset %3</source>
-    <translation>%1-%2 的偏移量 %3 处</translation></message>
   <message><source>request to the cluster</source>
     <translation>向集群发送请求</translation></message>
 </context>
@@ -1839,8 +1848,8 @@
     <translation>会先在此计算机上保留这些消息的数据拷贝。</translation></message>
   <message><source>A file of %1 is damaged.</source>
     <translation>%1 的一个文件已损坏。</translation></message>
-  <message><source>A folder, or s3://BUCKET/PREFIX. For another service than Amazon's, add ?endpoint=URL.</source>
-    <translation>文件夹或 s3://BUCKET/PREFIX。如果不是 Amazon 的服务，请加上 ?endpoint=URL。</translation></message>
+  <message><source>A folder, or s3://BUCKET/PREFIX. For other providers, add ?endpoint=URL.</source>
+    <translation>文件夹或 s3://BUCKET/PREFIX。使用其他服务商时，请加上 ?endpoint=URL。</translation></message>
   <message><source>A later backup is running or was interrupted. Running it again continues it.</source>
     <translation>之后的一次备份正在运行或已中断。再次运行即可继续。</translation></message>
   <message><source>A partition that turns out to be compacted or rewound is saved again.</source>
@@ -2652,8 +2661,8 @@
     <translation>备份可以恢复到任意集群，也可以作为本地集群打开。</translation></message>
   <message><source>A backup is being verified</source>
     <translation>正在校验备份</translation></message>
-  <message><source>A later backup is running or was interrupted. Running it again continues it.</source>
-    <translation>之后的一次备份正在运行或已中断。再次运行即可继续。</translation></message>
+  <message><source>A later backup has not finished. If it was interrupted, run it again.</source>
+    <translation>之后的一次备份尚未完成。如果已中断，请再次运行。</translation></message>
   <message><source>A point in time appears when a backup has finished.</source>
     <translation>备份完成后会出现备份点。</translation></message>
   <message><source>Back up…</source>
@@ -2801,10 +2810,12 @@
     <translation>没有组读取 %1。</translation></message>
   <message><source>Nothing can be sent with these settings.</source>
     <translation>按当前设置无法发送任何消息。</translation></message>
-  <message><source>Samsa did not record their offsets, so it cannot say which groups have read them. The topic's Activity tab shows each group's progress.</source>
-    <translation>Samsa 未记录这些消息的偏移量，因此无法判断哪些组已读取。主题的“活动”标签页会显示每个组的进度。</translation></message>
+  <message><source>Samsa cannot say which groups have read them, because it did not record their offsets.</source>
+    <translation>Samsa 未记录这些消息的偏移量，因此无法判断哪些组已读取。</translation></message>
   <message><source>Samsa does not know yet which groups have read this topic.</source>
     <translation>Samsa 尚不知道哪些组读取过此主题。</translation></message>
+  <message><source>Sending %1 took %2.</source>
+    <translation>发送 %1 用时 %2。</translation></message>
   <message><source>Some groups may be missing, because %1.</source>
     <translation>可能缺少部分组，原因：%1。</translation></message>
   <message><source>The cluster does not list this group.</source>
@@ -3162,6 +3173,10 @@
     <translation>关闭</translation></message>
   <message><source>Copy</source>
     <translation>复制</translation></message>
+  <message><source>Copy them now. Samsa will not show the new password again.</source>
+    <translation>请立即复制这些配置。Samsa 不会再次显示新密码。</translation></message>
+  <message><source>If these servers do not accept SCRAM logins, use a listener that does.</source>
+    <translation>如果这些服务器不接受 SCRAM 登录，请改用接受 SCRAM 的监听器。</translation></message>
   <message><source>Java</source>
     <translation>Java</translation></message>
   <message><source>No listener of this cluster accepts SCRAM logins, so these settings cannot work yet.</source>
@@ -3170,10 +3185,6 @@
     <translation>Samsa 不保存该用户的密码。请用密码替换 %1。</translation></message>
   <message><source>These addresses belong to the listener that accepts logins.</source>
     <translation>这些地址属于接受登录的监听器。</translation></message>
-  <message><source>These are the servers of Samsa's own connection. If they do not accept SCRAM logins, replace them with those of a listener that does.</source>
-    <translation>这些是 Samsa 自身连接所用的服务器。如果它们不接受 SCRAM 登录，请换成接受 SCRAM 的监听器的地址。</translation></message>
-  <message><source>They contain the new password. Copy them now: Samsa does not store it or show it again.</source>
-    <translation>其中含有新密码。请立即复制：Samsa 不会保存，也不会再次显示。</translation></message>
   <message><source>librdkafka, kcat</source>
     <translation>librdkafka、kcat</translation></message>
   <message><source>the client settings</source>
@@ -3225,7 +3236,7 @@
     <translation>该集群需要密码。</translation></message>
   <message><source>It refuses the login.</source>
     <translation>该集群拒绝登录。</translation></message>
-  <message><source>Its connection's settings are not valid.</source>
+  <message><source>Its connection settings are invalid.</source>
     <translation>其连接配置无效。</translation></message>
   <message><source>Its password is in the locked vault.</source>
     <translation>其密码位于已锁定的保险库中。</translation></message>
@@ -3247,10 +3258,10 @@
     <translation>Samsa 无法与该集群建立安全连接。</translation></message>
   <message><source>Samsa is connecting to it.</source>
     <translation>Samsa 正在连接该集群。</translation></message>
-  <message><source>Samsa is still checking, and has found no problem so far.</source>
-    <translation>Samsa 仍在检查，目前未发现问题。</translation></message>
   <message><source>Start</source>
     <translation>启动</translation></message>
+  <message><source>Still checking for problems…</source>
+    <translation>仍在检查问题…</translation></message>
   <message><source>Stopped group</source>
     <translation>已停止的组</translation></message>
   <message><source>The last review was on %1.</source>
@@ -3474,8 +3485,6 @@
     <translation>未找到有多条消息的键。</translation></message>
   <message><source>Not all of the topic was read (%1), so it is unknown when messages are removed.</source>
     <translation>未能完整读取主题（%1），因此无法得知消息何时被移除。</translation></message>
-  <message><source>Nothing was changed: samsa topic set applies settings.</source>
-    <translation>未做任何更改：请用 samsa topic set 应用配置。</translation></message>
   <message><source>Partition</source>
     <translation>分区</translation></message>
   <message><source>Retention can permanently delete up to %1 at any time.</source>
@@ -3549,8 +3558,8 @@
     <translation>%1 条已更改</translation></message>
   <message><source>%1 differs from %2: %3.</source>
     <translation>%1 与 %2 不同：%3。</translation></message>
-  <message><source>%1 has no message in this period. --other-from and --other-until limit only the other topic.</source>
-    <translation>%1 在此时间段内没有消息。--other-from 和 --other-until 仅限制另一个主题。</translation></message>
+  <message><source>%1 has no message in this period. To set a period for the other topic alone, use --other-from and --other-until.</source>
+    <translation>%1 在此时间段内没有消息。要单独为另一个主题设置时间段，请使用 --other-from 和 --other-until。</translation></message>
   <message><source>%1 is the same as %2 after masking: %3.</source>
     <translation>脱敏后 %1 与 %2 相同：%3。</translation></message>
   <message><source>%1 is the same as %2: %3.</source>
@@ -3770,12 +3779,14 @@
     <translation>%1 个值</translation></message>
   <message><source>%1, from message %2</source>
     <translation>%1，从第 %2 条消息起</translation></message>
+  <message><source>%1. To send binary data, use samsa topic send --value-file</source>
+    <translation>%1。要发送二进制数据，请使用 samsa topic send --value-file</translation></message>
+  <message><source>%1. To send its bytes as they are, choose the format Base64 first</source>
+    <translation>%1。要原样发送其字节，请先选择 Base64 格式</translation></message>
   <message><source>--%1 %2 cannot be combined with the options of a schema</source>
     <translation>--%1 %2 不能与 Schema 的选项同时使用</translation></message>
   <message><source>--%1 must be a whole number from %2 to %3</source>
     <translation>--%1 必须是 %2 到 %3 的整数</translation></message>
-  <message><source>--%1 takes text; to send binary data, use samsa topic send --value-file</source>
-    <translation>--%1 接受文本；要发送二进制数据，请使用 samsa topic send --value-file</translation></message>
   <message><source>--input cannot be combined with --generate or --format base64; use --value-file</source>
     <translation>--input 不能与 --generate 或 --format base64 同时使用；请使用 --value-file</translation></message>
   <message><source>--skip passes over all of the input, so there is nothing to send</source>
@@ -3912,22 +3923,18 @@
     <translation>分区 %1</translation></message>
   <message><source>Pass over this many messages of the seed or the input, to continue an earlier run.</source>
     <translation>跳过种子或输入中指定数量的消息，以继续之前的运行。</translation></message>
+  <message><source>Samsa assumes %1, like Java’s producer.</source>
+    <translation>Samsa 假定使用 %1，与 Java 生产者相同。</translation></message>
   <message><source>Samsa cannot make up a value that meets this rule. Write that field yourself.</source>
     <translation>Samsa 无法生成符合此规则的值。请自行填写该字段。</translation></message>
   <message><source>Samsa could not note the deletion, so it cannot confirm it later.</source>
     <translation>Samsa 未能记录此次删除，因此之后无法确认。</translation></message>
   <message><source>Samsa has not read all of the topic, so the key may have values in another partition.</source>
     <translation>Samsa 未读完整个主题，因此该键在其他分区中可能也有值。</translation></message>
-  <message><source>Samsa hashes the key with %1, as you have chosen.</source>
-    <translation>Samsa 按您的选择，用 %1 计算键的哈希。</translation></message>
+  <message><source>Samsa hashes the key with %1, but no known partitioner explains this topic’s keys.</source>
+    <translation>Samsa 用 %1 计算键的哈希，但此主题的键不符合任何已知的分区器。</translation></message>
   <message><source>Samsa hashes the key with %1, but this topic’s producers use %2.</source>
     <translation>Samsa 用 %1 计算键的哈希，但此主题的生产者使用 %2。</translation></message>
-  <message><source>Samsa hashes the key with %1, like Java’s producer. It has seen too few keys to tell what this topic’s producers use.</source>
-    <translation>Samsa 用 %1 计算键的哈希，与 Java 生产者相同。键的样本太少，无法判断此主题的生产者使用哪种算法。</translation></message>
-  <message><source>Samsa hashes the key with %1, like this topic’s producers. It checked %2 of their keys.</source>
-    <translation>Samsa 用 %1 计算键的哈希，与此主题的生产者相同。已核对其中 %2 个键。</translation></message>
-  <message><source>Samsa hashes the key with %1. No known partitioner explains the %2 keys that it checked.</source>
-    <translation>Samsa 用 %1 计算键的哈希。已核对的 %2 个键不符合任何已知的分区器。</translation></message>
   <message><source>Send %1 messages</source>
     <translation>发送 %1 条消息</translation></message>
   <message><source>Send a null key with made-up values or with a template.</source>
@@ -3986,8 +3993,6 @@
     <translation>该键在%1 中有旧值。消费者可能先读到此消息，再读到旧值。</translation></message>
   <message><source>The key has earlier values in %1. This message will not replace them.</source>
     <translation>该键在%1 中有旧值。此消息不会取代这些旧值。</translation></message>
-  <message><source>The key has no earlier values.</source>
-    <translation>该键没有旧值。</translation></message>
   <message><source>The key is taken from %1, but the value has no such field.</source>
     <translation>键取自 %1，但值中没有该字段。</translation></message>
   <message><source>The key keeps its value in %1.</source>
@@ -4020,16 +4025,12 @@
     <translation>分区。未指定时由键决定。</translation></message>
   <message><source>The placeholders add up to more than 100 MB. Make them smaller.</source>
     <translation>占位符合计超过 100 MB。请减小占位符。</translation></message>
-  <message><source>The producer chooses the partition.</source>
-    <translation>由生产者选择分区。</translation></message>
   <message><source>The rate cannot be negative.</source>
     <translation>速率不能为负。</translation></message>
   <message><source>The schema is not loaded yet.</source>
     <translation>Schema 尚未加载。</translation></message>
   <message><source>The text is empty, but it must be JSON.</source>
     <translation>文本为空，但必须是 JSON。</translation></message>
-  <message><source>The topic has only one partition.</source>
-    <translation>该主题只有一个分区。</translation></message>
   <message><source>The topic.</source>
     <translation>主题。</translation></message>
   <message><source>The topic. A template has its own.</source>
@@ -4050,8 +4051,6 @@
     <translation>这不是有效的 base64。</translation></message>
   <message><source>This is the first of %1 messages.</source>
     <translation>这是 %1 条消息中的第一条。</translation></message>
-  <message><source>This partition is chosen, so Samsa does not hash the key.</source>
-    <translation>已指定此分区，因此 Samsa 不计算键的哈希。</translation></message>
   <message><source>This placeholder does not end with }}.</source>
     <translation>此占位符未以 }} 结尾。</translation></message>
   <message><source>To send two braces, write {{{{.</source>
@@ -4068,8 +4067,6 @@
     <translation>键的存储位置</translation></message>
   <message><source>With the field's decimal places</source>
     <translation>采用字段的小数位数</translation></message>
-  <message><source>Without a key, the producer chooses the partition.</source>
-    <translation>没有键时，由生产者选择分区。</translation></message>
   <message><source>Write it like %1.</source>
     <translation>请写成 %1 的形式。</translation></message>
   <message><source>a command cannot take the key from an edited message; save it and use samsa saved run</source>
@@ -4126,8 +4123,6 @@
     <translation>它不是常规文件</translation></message>
   <message><source>it is not base64</source>
     <translation>该行不是 Base64 编码</translation></message>
-  <message><source>it is not text. To send its bytes as they are, choose the format Base64 first</source>
-    <translation>它不是文本。要原样发送其字节，请先选择 Base64 格式</translation></message>
   <message><source>it looks like a tombstone whose key contains the separator, and would overwrite another key. Choose a separator that no key contains. To split each line at its first separator, add --format text</source>
     <translation>该行看起来是键中含有分隔符的墓碑消息，会覆盖另一个键。请选择任何键都不包含的分隔符。如需在每行的第一个分隔符处拆分，请加上 --format text</translation></message>
   <message><source>key</source>
@@ -6597,6 +6592,8 @@
     <translation>该组的下一次运行已逾期。</translation></message>
   <message><source>The group's offsets were reset, so it is reading messages again.</source>
     <translation>该组的偏移量已被重置，因此正在重新读取消息。</translation></message>
+  <message><source>The group's offsets were reset.</source>
+    <translation>该组的偏移量已被重置。</translation></message>
   <message><source>The hot partition gets %1, and a typical one gets %2. Its member, %3, reads %4 in total.</source>
     <translation>热点分区的写入速率为 %1，普通分区为 %2。负责它的成员 %3 总读取速率为 %4。</translation></message>
   <message><source>The lag comes in waves, and the group catches up between them.</source>
@@ -6713,6 +6710,8 @@
     <translation>不紧急</translation></message>
   <message><source>nothing committed</source>
     <translation>无提交</translation></message>
+  <message><source>offset reset</source>
+    <translation>偏移量已重置</translation></message>
   <message><source>one message left</source>
     <translation>剩一条消息</translation></message>
   <message><source>open transaction</source>
@@ -6721,8 +6720,6 @@
     <translation>超出末尾</translation></message>
   <message><source>read periodically</source>
     <translation>定期读取</translation></message>
-  <message><source>reading again</source>
-    <translation>正在重读</translation></message>
   <message><source>rebalancing</source>
     <translation>再均衡中</translation></message>
   <message><source>recovering</source>
@@ -8591,8 +8588,8 @@
     <translation>没有事务 ID“%1”；%2</translation></message>
   <message><source>there was too much traffic</source>
     <translation>流量过大</translation></message>
-  <message><source>this is not text; save the script as UTF-8</source>
-    <translation>这不是文本；请将脚本保存为 UTF-8</translation></message>
+  <message><source>this is not UTF-8 text; save the script as UTF-8</source>
+    <translation>这不是 UTF-8 文本；请将脚本保存为 UTF-8</translation></message>
   <message><source>this needs Samsa's engine, and the cluster runs Apache Kafka</source>
     <translation>此操作需要 Samsa 的引擎，而该集群运行的是 Apache Kafka</translation></message>
   <message><source>to %1</source>
@@ -8702,7 +8699,7 @@
     <translation>该键在%1 中有一个值，其后没有墓碑消息。</translation></message>
   <message><source>The key's old values are still readable. This tombstone can close the active segment, so that compaction reaches the earlier one.</source>
     <translation>该键的旧值仍可读取。此墓碑消息可以关闭活动日志段，使压实能处理到先前的墓碑消息。</translation></message>
-  <message><source>The old values stay readable for ever, because the topic has no retention limit.</source>
+  <message><source>The old values stay readable forever, because the topic has no retention limit.</source>
     <translation>该主题没有保留限制，因此旧值将永远可以读取。</translation></message>
   <message><source>The old values stay readable until %1 at least, unless retention.bytes deletes them.</source>
     <translation>旧值至少在 %1 之前仍可读取，除非因 retention.bytes 而被删除。</translation></message>
@@ -9263,6 +9260,8 @@
     <translation>消费者组</translation></message>
   <message><source>Dead letters</source>
     <translation>死信</translation></message>
+  <message><source>Delay: %1</source>
+    <translation>延迟：%1</translation></message>
   <message><source>Edges</source>
     <translation>连线</translation></message>
   <message><source>Evidence</source>
@@ -9315,8 +9314,6 @@
     <translation>到 %1 的镜像</translation></message>
   <message><source>MirrorMaker 2</source>
     <translation>MirrorMaker 2</translation></message>
-  <message><source>MirrorMaker 2, %1 behind</source>
-    <translation>MirrorMaker 2，落后 %1</translation></message>
   <message><source>MirrorMaker 2, delay unknown</source>
     <translation>MirrorMaker 2，延迟未知</translation></message>
   <message><source>MirrorMaker's own topics show that it copies %1.</source>
@@ -10103,8 +10100,6 @@
     <translation>一个 ID 最多 %1 个字符；请每行写一个 ID</translation></message>
   <message><source>it has no IDs</source>
     <translation>其中没有 ID</translation></message>
-  <message><source>it is not UTF-8 text; save it as text or CSV in UTF-8</source>
-    <translation>不是 UTF-8 文本；请保存为 UTF-8 编码的文本或 CSV</translation></message>
   <message><source>standard input</source>
     <translation>标准输入</translation></message>
   <message><source>the list has several columns; use only the column with the IDs</source>
@@ -11103,8 +11098,8 @@
     <translation>Broker 将重启，未结束的事务将被中止，各组将再均衡。</translation></message>
   <message><source>The check-up has not seen enough to say anything.</source>
     <translation>体检观察到的信息还不足以得出结论。</translation></message>
-  <message><source>The check-up has watched since %1. Brokers see what was delivered, not what was processed.</source>
-    <translation>体检自 %1 起开始观察。Broker 只能看到投递了什么，看不到处理了什么。</translation></message>
+  <message><source>The check-up has watched since %1.</source>
+    <translation>体检自 %1 起持续观察。</translation></message>
   <message><source>The clients of %1 could not be checked. Some of them may need a restart.</source>
     <translation>无法检查 %1 的客户端，其中一些可能需要重启。</translation></message>
   <message><source>The clock only goes forward.</source>
@@ -11651,6 +11646,10 @@
     <translation>每个 Broker %1 至 %2 个 Leader</translation></message>
   <message><source>%1 to %2 per broker</source>
     <translation>每个 Broker %1 至 %2</translation></message>
+  <message><source>%1 transactions are hanging</source>
+    <translation>有 %1 个悬挂事务</translation></message>
+  <message><source>%1 transactions are open</source>
+    <translation>有 %1 个未结束的事务</translation></message>
   <message><source>%1 will span fewer racks.</source>
     <translation>%1 跨越的机架将减少。</translation></message>
   <message><source>%1, from offset %2</source>
@@ -11659,8 +11658,6 @@
     <translation>%1，已超时</translation></message>
   <message><source>%1; overrides %2 for %3</source>
     <translation>%1；覆盖了 %3 的 %2</translation></message>
-  <message><source>%1; some disks are unknown</source>
-    <translation>%1；部分磁盘情况未知</translation></message>
   <message><source>%1; use a login that may describe all topics, or name the topics to move</source>
     <translation>%1；请使用对所有主题都有 Describe 权限的登录身份，或指定要迁移的主题</translation></message>
   <message numerus="yes"><source>%Ln move(s) not started</source>
@@ -11705,6 +11702,8 @@
     <translation>无法检查 Broker %1 上的一个协调器（%2）。</translation></message>
   <message><source>A coordinator on broker %1 is out of service (%2). The broker's log says why.</source>
     <translation>Broker %1 上的一个协调器已停止服务（%2）。原因见该 Broker 的日志。</translation></message>
+  <message><source>A hanging transaction blocks read_committed consumers until you abort it.</source>
+    <translation>悬挂事务会阻塞 read_committed 消费者，直到您将其中止。</translation></message>
   <message><source>A move cannot finish while its partitions grow faster than the throttle.</source>
     <translation>只要分区的增长速度超过限流速率，迁移就无法完成。</translation></message>
   <message><source>A partition and its brokers, as in orders-0=2,3.</source>
@@ -11713,6 +11712,10 @@
     <translation>IP 地址的配额不能同时指定用户或客户端 ID。</translation></message>
   <message><source>A rack whose brokers would all stop.</source>
     <translation>其中所有 Broker 都将停止的机架。</translation></message>
+  <message><source>A transaction is hanging</source>
+    <translation>有一个悬挂事务</translation></message>
+  <message><source>A transaction may be hanging</source>
+    <translation>可能有悬挂事务</translation></message>
   <message><source>Abort an open or hanging transaction</source>
     <translation>中止未结束或悬挂的事务</translation></message>
   <message><source>Abort hanging transaction</source>
@@ -12027,6 +12030,8 @@
     <translation>没有开始新的迁移。</translation></message>
   <message><source>No idempotent or transactional producer was found.</source>
     <translation>未找到幂等或事务性生产者。</translation></message>
+  <message><source>No open transaction was found</source>
+    <translation>未找到未结束的事务</translation></message>
   <message><source>No open transaction was found.</source>
     <translation>未找到未结束的事务。</translation></message>
   <message><source>No other partition is moving.</source>
@@ -12041,6 +12046,8 @@
     <translation>未设置配额。</translation></message>
   <message><source>No replica is out of sync.</source>
     <translation>没有未同步的副本。</translation></message>
+  <message><source>No transaction is open</source>
+    <translation>没有未结束的事务</translation></message>
   <message><source>Nobody else changes the throttles of these brokers.</source>
     <translation>没有其他人更改这些 Broker 的限流。</translation></message>
   <message><source>Node</source>
@@ -12048,8 +12055,6 @@
   <message><source>Node %1</source>
     <translation>节点 %1</translation></message>
   <message><source>None</source><comment>no controller</comment>
-    <translation>无</translation></message>
-  <message><source>None</source><comment>no settings differ</comment>
     <translation>无</translation></message>
   <message><source>None was found, but the list may be incomplete.</source>
     <translation>未找到，但列表可能不完整。</translation></message>
@@ -12065,6 +12070,8 @@
     <translation>离线</translation></message>
   <message><source>Offline partitions</source>
     <translation>离线分区</translation></message>
+  <message><source>One transaction is open</source>
+    <translation>有一个未结束的事务</translation></message>
   <message><source>Online</source>
     <translation>在线</translation></message>
   <message><source>Only partitions that refuse writes with acks=all.</source>
@@ -12487,8 +12494,6 @@
     <translation>Broker %1 无响应</translation></message>
   <message><source>broker %1 is up but has fallen behind</source>
     <translation>Broker %1 在线但已落后</translation></message>
-  <message><source>by leaders and by size</source>
-    <translation>按 Leader 数和数据量</translation></message>
   <message><source>can be upgraded</source>
     <translation>可升级</translation></message>
   <message><source>client</source>
@@ -12543,6 +12548,8 @@
     <translation>它正在迁移到 %1</translation></message>
   <message><source>it is not hanging now</source>
     <translation>它现在没有悬挂</translation></message>
+  <message><source>it is not reported to this login</source>
+    <translation>未向此登录身份报告</translation></message>
   <message><source>it is running; move its partitions off and stop it first</source>
     <translation>它正在运行；请先迁出其分区并将其停止</translation></message>
   <message><source>it is the whole output of kafka-reassign-partitions.sh (--generate); keep only the JSON that was proposed</source>
@@ -12559,8 +12566,6 @@
     <translation>保留</translation></message>
   <message><source>leader</source>
     <translation>Leader</translation></message>
-  <message><source>leaders are even, but sizes are missing</source>
-    <translation>Leader 分布均衡，但缺少数据量信息</translation></message>
   <message><source>line %1 is not valid JSON (%2)</source>
     <translation>第 %1 行不是有效的 JSON（%2）</translation></message>
   <message><source>list partitions</source>
@@ -12617,8 +12622,6 @@
     <translation>未知：登录身份需要集群的 Describe 权限</translation></message>
   <message><source>not reported</source>
     <translation>未报告</translation></message>
-  <message><source>not reported to this login</source>
-    <translation>未向此登录身份报告</translation></message>
   <message><source>not responding</source>
     <translation>无响应</translation></message>
   <message><source>not set</source>
@@ -12635,8 +12638,6 @@
     <translation>自偏移量 %1 起未结束</translation></message>
   <message><source>partitions of %1 have no leader, so they cannot move</source>
     <translation>%1 的分区没有 Leader，因此无法迁移</translation></message>
-  <message><source>partitions on the only broker</source>
-    <translation>个分区，都在唯一的 Broker 上</translation></message>
   <message><source>possibly hanging</source>
     <translation>可能悬挂</translation></message>
   <message><source>producer %1</source>
@@ -12647,10 +12648,12 @@
     <translation>读取重分配文件</translation></message>
   <message><source>read the throttle of broker %1</source>
     <translation>读取 Broker %1 的限流</translation></message>
-  <message><source>secrets are not compared</source>
-    <translation>不比较机密</translation></message>
   <message><source>set for %1</source>
     <translation>为 %1 设置</translation></message>
+  <message><source>some brokers do not report their sizes</source>
+    <translation>部分 Broker 未报告其大小</translation></message>
+  <message><source>some disks are unknown</source>
+    <translation>部分磁盘情况未知</translation></message>
   <message><source>some moves have not started</source>
     <translation>部分迁移尚未开始</translation></message>
   <message><source>some replicas may be hidden because %1</source>
@@ -12850,8 +12853,8 @@
     <translation>隐藏：所有值都变为同一个常量</translation></message>
   <message><source>Keep last 4: the rest becomes asterisks</source>
     <translation>保留后 4 位：其余变为星号</translation></message>
-  <message><source>Mask selected…</source>
-    <translation>脱敏所选项…</translation></message>
+  <message><source>Masked fields</source>
+    <translation>已脱敏的字段</translation></message>
   <message><source>Masking guards against accidents on this computer. It is not access control.</source>
     <translation>脱敏用于防止在此计算机上发生意外泄露。它不是访问控制。</translation></message>
   <message><source>Masking rules of %1</source>
@@ -12872,12 +12875,10 @@
     <translation>移除…</translation></message>
   <message><source>Rules</source>
     <translation>规则</translation></message>
-  <message><source>Sample a topic to find fields that look personal.</source>
-    <translation>对主题采样，以查找疑似个人信息的字段。</translation></message>
-  <message><source>Sample the topic</source>
-    <translation>对主题采样</translation></message>
-  <message numerus="yes"><source>Sampled %n message(s). Check the other fields yourself.</source>
-    <translation><numerusform>已采样 %n 条消息。其他字段请自行检查。</numerusform></translation></message>
+  <message><source>Select what to mask, and check the other fields yourself.</source>
+    <translation>请选择要脱敏的字段，其他字段请自行检查。</translation></message>
+  <message><source>Suggest fields</source>
+    <translation>推荐字段</translation></message>
   <message><source>Suggestions</source>
     <translation>建议</translation></message>
   <message><source>The rules are not available: %1.</source>
@@ -13689,10 +13690,14 @@
     <translation>允许无法读取的消息</translation></message>
   <message><source>Allow values to be overwritten</source>
     <translation>允许覆盖值</translation></message>
+  <message><source>Encoding</source>
+    <translation>编码</translation></message>
   <message><source>Let retention delete these messages</source>
     <translation>允许保留策略删除这些消息</translation></message>
   <message><source>Samsa does this only if you allow it (%1).</source>
     <translation>只有在您允许后，Samsa 才会执行此操作（%1）。</translation></message>
+  <message><source>The encoding of a file that has no byte order mark, such as Windows-1252.</source>
+    <translation>不带字节顺序标记（BOM）的文件所用的编码，例如 Windows-1252。</translation></message>
   <message><source>a value is required</source>
     <translation>必须提供一个值</translation></message>
   <message><source>it is not available on this connection</source>
@@ -14031,14 +14036,14 @@
     <translation>损坏情况</translation></message>
   <message><source>Enter names or patterns such as pay*, or * for all topics.</source>
     <translation>请输入名称或 pay* 这样的匹配模式，* 表示所有主题。</translation></message>
-  <message><source>Enter one to encrypt the backup. Nobody can read the backup if the passphrase is lost.</source>
-    <translation>输入口令即可加密备份。口令一旦丢失，任何人都无法读取该备份。</translation></message>
   <message><source>Enter the topics to save, or * for all.</source>
     <translation>请输入要备份的主题，* 表示全部。</translation></message>
   <message><source>Folder or bucket</source>
     <translation>文件夹或存储桶</translation></message>
-  <message><source>For a bucket, enter s3://BUCKET/PREFIX. For another service than Amazon's, add ?endpoint=URL.</source>
-    <translation>对于存储桶，请输入 s3://BUCKET/PREFIX。如果不是 Amazon 的服务，请加上 ?endpoint=URL。</translation></message>
+  <message><source>For Amazon S3, enter s3://BUCKET/PREFIX. For other providers, add ?endpoint=URL.</source>
+    <translation>使用 Amazon S3 时，请输入 s3://BUCKET/PREFIX。使用其他服务商时，请加上 ?endpoint=URL。</translation></message>
+  <message><source>It encrypts the backup. If you lose it, the backup is lost too.</source>
+    <translation>口令用于加密备份。口令一旦丢失，备份也将无法读取。</translation></message>
   <message><source>Masked topics</source>
     <translation>脱敏的主题</translation></message>
   <message><source>Not chosen</source>
@@ -14126,10 +14131,10 @@
     <translation>%1 个组已停止读取，其中 %2 的积压峰值最高。</translation></message>
   <message><source>%1 groups keep rebalancing, and %2 does so most often.</source>
     <translation>%1 个组在反复再均衡，其中 %2 最频繁。</translation></message>
-  <message numerus="yes"><source>%1 holds %2 dead letter(s) that are still to be sent again.</source>
-    <translation><numerusform>%1 中有 %2 条死信尚待重新发送。</numerusform></translation></message>
-  <message numerus="yes"><source>%1 message(s) of %2 failed in %3 and are still to be sent again.</source>
-    <translation><numerusform>%2 的 %1 条消息在 %3 中处理失败，尚待重新发送。</numerusform></translation></message>
+  <message numerus="yes"><source>%1 has %2 open dead letter(s).</source>
+    <translation><numerusform>%1 有 %2 条待处理的死信。</numerusform></translation></message>
+  <message numerus="yes"><source>%1 message(s) of %2 failed in %3.</source>
+    <translation><numerusform>%2 的 %1 条消息在 %3 中处理失败。</numerusform></translation></message>
   <message><source>%1 nearly full</source>
     <translation>%1 个将满</translation></message>
   <message><source>%1 over limit</source>
@@ -14473,6 +14478,8 @@
     <translation>%1（另有 %2 个内部分区）</translation></message>
   <message><source>%1 in internal topics</source>
     <translation>内部主题中 %1</translation></message>
+  <message><source>all replicas in sync</source>
+    <translation>所有副本已同步</translation></message>
 </context>
 <context>
   <name>Profiler</name>
@@ -15126,6 +15133,8 @@
     <translation>%1 至 %2</translation></message>
   <message><source>%1 uses the global level</source>
     <translation>%1 使用全局级别</translation></message>
+  <message><source>%1 with scale %2</source>
+    <translation>%1（小数位数 %2）</translation></message>
   <message><source>%1, %2</source>
     <translation>%1，%2</translation></message>
   <message><source>%1, default %2</source>
@@ -15344,8 +15353,8 @@
     <translation>%1 的兼容性将设为 %2。</translation></message>
   <message><source>The default is now %1</source>
     <translation>默认值现为 %1</translation></message>
-  <message><source>The earlier version allows other properties, so its messages may hold anything under a new name. Registries therefore accept a new property only if the compatibility is Forward or None.</source>
-    <translation>较早的版本允许额外属性，旧消息中可能已有同名属性，且内容不限。因此只有兼容性为“向前兼容”或“无”时，Registry 才接受新属性。</translation></message>
+  <message><source>The earlier version allows other properties, so its messages may hold anything under a new name. A registry accepts the new property if the compatibility is Forward or None, or if its compatibilityPolicy is LENIENT.</source>
+    <translation>较早的版本允许额外属性，旧消息中可能已有同名属性，且内容不限。兼容性为“向前兼容”或“无”，或者 compatibilityPolicy 为 LENIENT 时，Registry 会接受新属性。</translation></message>
   <message><source>The enum no longer has a default</source>
     <translation>枚举不再有默认值</translation></message>
   <message><source>The file with the schema.</source>
@@ -15693,8 +15702,6 @@
     <translation>%1（如仍要发送纯文本，请使用 --%2 text）</translation></message>
   <message><source>%1 accepts at most %2 bytes (max.message.bytes), but one of the messages takes %3.</source>
     <translation>%1 最多接受 %2 字节（max.message.bytes），但其中一条消息有 %3 字节。</translation></message>
-  <message><source>%1 and %2</source>
-    <translation>%1 和 %2</translation></message>
   <message><source>%1 arrived, %2</source>
     <translation>已送达 %1，%2</translation></message>
   <message><source>%1 at %2</source>
@@ -15811,10 +15818,6 @@
     <translation>%1 条墓碑消息不会删除任何内容，因为 Samsa 在 %2 中未找到这些键的值。</translation></message>
   <message><source>%1 was deleted and created again since sending began. Forget this run ('samsa run forget', or in Running tasks), or start over under a new name (--id)</source>
     <translation>%1 在开始发送后被删除并重新创建。请放弃此任务（使用“samsa run forget”，或在“运行中的任务”中操作），或以新名称从头开始（--id）</translation></message>
-  <message><source>%1 will be sent to %2 again, and %3 will get it a second time.</source>
-    <translation>%1将重新发送到 %2，%3 将再次收到它。</translation></message>
-  <message><source>%1 will be sent to %2 again, and %3 will get them a second time.</source>
-    <translation>%1将重新发送到 %2，%3 将再次收到它们。</translation></message>
   <message><source>%1 will be sent to %2 again.</source>
     <translation>%1将重新发送到 %2。</translation></message>
   <message><source>%1 will be sent to %2 on %3.</source>
@@ -16049,6 +16052,8 @@
     <translation>长度超过 %1。</translation></message>
   <message><source>It is not JSON (%1).</source>
     <translation>这不是 JSON（%1）。</translation></message>
+  <message><source>It is not UTF-8 text. Choose the file's encoding (--encoding), or save the file as UTF-8.</source>
+    <translation>这不是 UTF-8 文本。请选择文件的编码（--encoding），或将文件保存为 UTF-8。</translation></message>
   <message><source>It is not a JSON object in UTF-8.</source>
     <translation>这不是 UTF-8 编码的 JSON 对象。</translation></message>
   <message><source>It is not valid JSON.</source>
@@ -16057,14 +16062,8 @@
     <translation>这不是有效的 JSON：%1。</translation></message>
   <message><source>It looks like an exported message, but Samsa does not know its field “%1”. Remove the field, or read the whole object as a value (--values).</source>
     <translation>这看起来像导出的消息，但 Samsa 不认识其字段“%1”。请删除该字段，或将整个对象按值读取（--values）。</translation></message>
-  <message><source>It reads %1, so it will get the message a second time.</source>
-    <translation>它读取 %1，因此会再次收到该消息。</translation></message>
-  <message><source>It reads %1, so it will get the messages a second time.</source>
-    <translation>它读取 %1，因此会再次收到这些消息。</translation></message>
-  <message><source>It reads %1, so it will get these messages.</source>
-    <translation>它读取 %1，因此会收到这些消息。</translation></message>
-  <message><source>It reads %1, so it will get this message.</source>
-    <translation>它读取 %1，因此会收到此消息。</translation></message>
+  <message><source>It reads %1.</source>
+    <translation>该组读取 %1。</translation></message>
   <message><source>It sent to another cluster (%1), where the group %2 stays until it expires.</source>
     <translation>该任务发送到了另一个集群（%1），组 %2 会留在该集群中直到过期。</translation></message>
   <message><source>It was interrupted before: up to %1 message may have arrived twice.</source>
@@ -16073,6 +16072,14 @@
     <translation>此前曾中断：最多 %1 条消息可能送达了两次。</translation></message>
   <message><source>It was limited to %1, and now continues without a rate limit.</source>
     <translation>此前限速为 %1，现在将不限速继续。</translation></message>
+  <message><source>It will get the message a second time.</source>
+    <translation>该组会再次收到该消息。</translation></message>
+  <message><source>It will get the messages a second time.</source>
+    <translation>该组会再次收到这些消息。</translation></message>
+  <message><source>It will get these messages.</source>
+    <translation>该组会收到这些消息。</translation></message>
+  <message><source>It will get this message.</source>
+    <translation>该组会收到此消息。</translation></message>
   <message><source>It would fit with compression (-z zstd).</source>
     <translation>压缩后即可容纳 (-z zstd)。</translation></message>
   <message><source>Its headers are not NAME:VALUE, separated by commas.</source>
@@ -16377,6 +16384,8 @@
     <translation>处理这些消息失败的消费者组 %1 没有成员：它再次运行之前不会读取这些消息。</translation></message>
   <message><source>The dead letters are at these partitions and offsets: %1</source>
     <translation>死信位于以下分区和偏移量：%1</translation></message>
+  <message><source>The encoding of a file that has no byte order mark, such as Windows-1252. The default is UTF-8.</source>
+    <translation>不带字节顺序标记（BOM）的文件所用的编码，例如 Windows-1252。默认为 UTF-8。</translation></message>
   <message><source>The exporting tool decoded it (%1), so the original bytes are not in the file.</source>
     <translation>导出工具已将其解码（%1），因此文件中没有原始字节。</translation></message>
   <message><source>The exporting tool decoded it with a schema, so the original bytes are not in the file. Export with samsa search, or with kcat -J without -s.</source>
@@ -16405,8 +16414,8 @@
     <translation>将删除保存该任务进度的组 %1。</translation></message>
   <message><source>The group %1, which stored how far sending had come, could not be deleted. It disappears when its offsets expire.</source>
     <translation>无法删除保存发送进度的组 %1。其偏移量过期后，该组会消失。</translation></message>
-  <message><source>The hash of Java, librdkafka or Sarama. The default is the one that the topic's keys show, or else murmur2.</source>
-    <translation>Java、librdkafka 或 Sarama 的哈希算法。默认使用从主题的键推断出的算法，否则使用 murmur2。</translation></message>
+  <message><source>The hash of Java, librdkafka, Sarama or KafkaJS's LegacyPartitioner. The default is the one that the topic's keys show, or else murmur2.</source>
+    <translation>Java、librdkafka、Sarama 或 KafkaJS 的 LegacyPartitioner 所用的哈希算法。默认使用从主题的键推断出的算法，否则使用 murmur2。</translation></message>
   <message><source>The headers that describe the failure are left out. The dead letters stay in %1.</source>
     <translation>描述失败的消息头会被省略。死信仍保留在 %1 中。</translation></message>
   <message><source>The import %1 from %2 into %3 has been unfinished since %4.</source>
@@ -16559,6 +16568,8 @@
     <translation>如需编码，请选择 Subject（--encode）。</translation></message>
   <message><source>To follow it, choose that partitioner (--partitioner %1), or set partitioner=%2 in the target's client properties.</source>
     <translation>要与之保持一致，请选择该分区器（--partitioner %1），或在目标的客户端属性中设置 partitioner=%2。</translation></message>
+  <message><source>To follow it, choose that partitioner (--partitioner %1).</source>
+    <translation>要与之保持一致，请选择该分区器（--partitioner %1）。</translation></message>
   <message><source>To keep partitions, %1 needs %2; it has %3.</source>
     <translation>要保留分区，%1 需要 %2；现有 %3。</translation></message>
   <message><source>To keep them, raise its retention first, or give them the time of sending (--drop-timestamps).</source>
@@ -16749,6 +16760,8 @@
     <translation>尚未生成计划</translation></message>
   <message><source>it has too many keys</source>
     <translation>键太多</translation></message>
+  <message><source>it is not %1 text; choose the file's encoding (--encoding), or save it as UTF-8</source>
+    <translation>文件不是 %1 文本；请选择文件的编码（--encoding），或将其保存为 UTF-8</translation></message>
   <message><source>it is too large to be read in full</source>
     <translation>数据量太大，无法完整读取</translation></message>
   <message><source>it must be a whole number from %1 to %2</source>
@@ -17108,20 +17121,14 @@
     <translation>大约需要 %1。</translation></message>
   <message><source>Its offsets cannot be read: %1</source>
     <translation>无法读取其偏移量：%1</translation></message>
-  <message><source>Message</source>
-    <translation>消息</translation></message>
-  <message><source>Messages</source>
-    <translation>消息</translation></message>
-  <message><source>Nothing changes on the source. The copy will be recorded in the History of both clusters.</source>
-    <translation>源集群不会有任何变化。此次复制将记入两个集群的“历史”。</translation></message>
+  <message><source>Nothing changes on the source, but its History records the copy.</source>
+    <translation>源集群不会有任何变化，但此次复制会记入其“历史”。</translation></message>
   <message><source>Only committed messages are read, and no group's offsets move.</source>
     <translation>只读取已提交的消息，任何组的偏移量都不会移动。</translation></message>
   <message><source>Partitions: %1.</source>
     <translation>分区：%1。</translation></message>
   <message><source>Schema IDs are rewritten.</source>
     <translation>Schema ID 将被改写。</translation></message>
-  <message><source>The change will be recorded in History.</source>
-    <translation>此变更将记入“历史”。</translation></message>
   <message><source>The messages that you tried are left out.</source>
     <translation>不包含已试发的消息。</translation></message>
   <message><source>The messages will be encoded: %1</source>
@@ -17132,14 +17139,6 @@
     <translation>时间戳</translation></message>
   <message><source>Up to %1 messages are searched first.</source>
     <translation>将先搜索最多 %1 条消息。</translation></message>
-  <message><source>also at its end</source>
-    <translation>其末尾也有</translation></message>
-  <message><source>also in %1</source>
-    <translation>%1 中也有</translation></message>
-  <message><source>in %1</source>
-    <translation>在 %1 中</translation></message>
-  <message><source>on both clusters</source>
-    <translation>两个集群上都有</translation></message>
   <message><source>only those that name a schema</source>
     <translation>仅限指明 Schema 的</translation></message>
   <message><source>original</source>
@@ -18514,10 +18513,6 @@
 </context>
 <context>
   <name>SearchReport</name>
-  <message><source>%1 Filters: %2.</source>
-    <translation>%1 筛选条件：%2。</translation></message>
-  <message><source>%1 Searching %2.</source>
-    <translation>%1 搜索范围：%2。</translation></message>
   <message><source>%1 The search was limited to %2.</source>
     <translation>%1 搜索范围限于 %2。</translation></message>
   <message><source>%1 and %2 more</source>
@@ -18556,12 +18551,10 @@
     <translation>正通过 librdkafka 读取，速度较慢：%1。</translation></message>
   <message><source>Searched %1.</source>
     <translation>已搜索，范围：%1。</translation></message>
-  <message><source>Searched all messages.</source>
-    <translation>已搜索所有消息。</translation></message>
   <message><source>Searched only local data.</source>
     <translation>只搜索了本地数据。</translation></message>
-  <message><source>Stopped at the read limit. Continue reads the same amount again.</source>
-    <translation>已达到读取上限并停止。“继续”会再读取同样的量。</translation></message>
+  <message><source>Stopped at the read limit.</source>
+    <translation>已达到读取上限并停止。</translation></message>
   <message><source>Stopped before the end.</source>
     <translation>已提前停止。</translation></message>
   <message><source>Stopping…</source>
@@ -18572,14 +18565,12 @@
     <translation>搜索失败：%1</translation></message>
   <message numerus="yes"><source>The search has %n more gap(s).</source>
     <translation><numerusform>搜索还有 %n 处缺漏。</numerusform></translation></message>
-  <message><source>The search is incomplete.</source>
-    <translation>搜索不完整。</translation></message>
+  <message><source>The search is incomplete: %1.</source>
+    <translation>搜索不完整：%1。</translation></message>
   <message><source>The search stopped before the end of %1.</source>
     <translation>搜索在到达 %1 末尾之前停止。</translation></message>
   <message><source>Topic %1 of %2, %3 left.</source>
     <translation>第 %1 个主题，共 %2 个，剩余 %3。</translation></message>
-  <message><source>What is missing: %1.</source>
-    <translation>缺少的内容：%1。</translation></message>
   <message numerus="yes"><source>in %1 message(s).</source>
     <translation><numerusform>（共 %1 条消息）。</numerusform></translation></message>
 </context>
@@ -19544,6 +19535,8 @@
     <translation>部分分区副本不足</translation></message>
   <message><source>some partitions cannot be written to</source>
     <translation>部分分区无法写入</translation></message>
+  <message><source>this login may not see all of them</source>
+    <translation>此登录身份可能无法看到全部内容</translation></message>
 </context>
 <context>
   <name>SkipMessage</name>
@@ -21434,8 +21427,8 @@
     <translation>最新 Schema</translation></message>
   <message><source>none</source>
     <translation>无</translation></message>
-  <message><source>not a text file</source>
-    <translation>不是文本文件</translation></message>
+  <message><source>not UTF-8 text; if it is text in UTF-16, choose that encoding (--encoding UTF-16LE)</source>
+    <translation>不是 UTF-8 文本；如果是 UTF-16 文本，请选择该编码（--encoding UTF-16LE）</translation></message>
   <message><source>offsets also count the markers of transactions</source>
     <translation>偏移量也计入事务标记</translation></message>
   <message><source>only the first %1 groups are listed</source>
@@ -21700,8 +21693,8 @@
     <translation>NAME=VALUE 形式的配置。时长和大小可带单位，例如 retention.ms=7d。</translation></message>
   <message><source>ACLs and schemas that name the topic are not deleted.</source>
     <translation>涉及该主题的 ACL 和 Schema 不会被删除。</translation></message>
-  <message><source>Add message counts and sizes, and list the largest topic first.</source>
-    <translation>附加消息数和大小，并将最大的主题排在最前。</translation></message>
+  <message><source>Add message counts and sizes, and list the largest topic first. Sizes count one replica, without remote storage. Counts include transaction markers.</source>
+    <translation>添加消息数和大小，并将最大的主题列在最前。大小按一个副本统计，不含远程存储。消息数包含事务标记。</translation></message>
   <message><source>Add partitions</source>
     <translation>添加分区</translation></message>
   <message><source>Add partitions to %1</source>
@@ -21924,10 +21917,6 @@
     <translation>值为机密的配置，按 Java properties 格式每行一项 NAME=VALUE。</translation></message>
   <message><source>Show a topic's partitions, settings and readers</source>
     <translation>显示主题的分区、配置和读取者</translation></message>
-  <message><source>Sizes count one replica, without remote storage. Messages are counted from offsets, which include transaction markers.</source>
-    <translation>大小按一个副本统计，不含远程存储。消息数根据偏移量计算，其中包含事务标记。</translation></message>
-  <message><source>Sizes count only the brokers' disks. Kafka does not report remote sizes.</source>
-    <translation>大小只统计 Broker 的磁盘。Kafka 不报告远程存储的大小。</translation></message>
   <message><source>Some groups may be hidden from this login.</source>
     <translation>此登录身份可能看不到某些组。</translation></message>
   <message><source>Some offsets are unknown because %1.</source>
@@ -22690,8 +22679,8 @@
 </context>
 <context>
   <name>Watch</name>
-  <message><source>%1 It looks fine now, and Samsa is checking that it stays that way.</source>
-    <translation>%1目前看来已正常，Samsa 正在确认能否保持。</translation></message>
+  <message><source>%1 It looks fine now.</source>
+    <translation>%1目前看来已正常。</translation></message>
   <message><source>%1 It usually gets about %2.</source>
     <translation>%1通常的写入速率约为 %2。</translation></message>
   <message><source>%1 Samsa last saw this at %2.</source>
@@ -22736,8 +22725,8 @@
     <translation><numerusform>%Ln 个消费者组</numerusform></translation></message>
   <message numerus="yes"><source>%Ln problem(s) are muted: %1.</source>
     <translation><numerusform>已屏蔽 %Ln 个问题：%1。</numerusform></translation></message>
-  <message numerus="yes"><source>%Ln problem(s) look fine now, and Samsa is checking that they stay that way: %1.</source>
-    <translation><numerusform>%Ln 个问题目前看来已恢复，Samsa 正在确认其是否保持正常：%1。</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln problem(s) look fine now: %1.</source>
+    <translation><numerusform>%Ln 个问题目前看来已恢复：%1。</numerusform></translation></message>
   <message><source>Each is muted until it changes.</source>
     <translation>每个问题都将屏蔽至其发生变化。</translation></message>
   <message><source>It is muted until %1.</source>
@@ -23104,8 +23093,8 @@
     <translation>%1 正在运行</translation></message>
   <message><source>%1 is stopped; its data is kept</source>
     <translation>%1 已停止；数据已保留</translation></message>
-  <message><source>%1 now has a schema registry. Its connection is already set up to use it.</source>
-    <translation>%1 现在有了 Schema Registry。其连接已配置为使用它。</translation></message>
+  <message><source>%1 now has a schema registry</source>
+    <translation>%1 现已有 Schema Registry</translation></message>
   <message><source>%1 refused a client of the user %2. To let in every user of this computer, add 127.0.0.1 under “Also listen on”.</source>
     <translation>%1 拒绝了用户 %2 的客户端。要允许此计算机的所有用户连接，请在“同时监听”中添加 127.0.0.1。</translation></message>
   <message><source>%1 runs Apache Kafka, or has its own settings for listeners or security. Set authorizer.class.name in its cluster settings.</source>
@@ -23301,16 +23290,6 @@
     <translation>启用压实</translation></message>
   <message><source>While it is paused, the shop writes nothing, and the stalled consumer stops</source>
     <translation>暂停期间，商店不再写入，停滞的消费者也会停止</translation></message>
-  <message><source>and see everywhere it went</source>
-    <translation>并查看它经过的所有地方</translation></message>
-  <message><source>and see first what it removes</source>
-    <translation>并先查看它会移除什么</translation></message>
-  <message><source>and where it is stuck</source>
-    <translation>以及卡在哪里</translation></message>
-  <message><source>from the dead letters</source>
-    <translation>从死信中</translation></message>
-  <message><source>in one sentence</source>
-    <translation>只需一句话</translation></message>
 </context>
 <context>
   <name>app::desktop::SchemaDrop</name>
@@ -23321,14 +23300,14 @@
   <name>app::desktop::WelcomePage</name>
   <message><source>A production cluster starts locked, so that nothing is changed by accident.</source>
     <translation>生产环境集群初始为锁定状态，以免误改。</translation></message>
-  <message><source>A small shop with live orders, on this computer. It has five stories to follow.</source>
-    <translation>本机上的一家小商店，订单实时产生，有五个场景可供体验。</translation></message>
-  <message><source>A workbench for Apache Kafka. Where would you like to begin?</source>
-    <translation>Apache Kafka 的工作台。您想从哪里开始？</translation></message>
+  <message><source>A small shop with live orders.</source>
+    <translation>一家小商店，订单实时产生。</translation></message>
+  <message><source>A workbench for Apache Kafka</source>
+    <translation>Apache Kafka 的工作台</translation></message>
   <message><source>Brokers</source>
     <translation>Broker</translation></message>
-  <message><source>Brokers on this computer, for your own application. There is nothing to install.</source>
-    <translation>在本机运行 Broker，供您自己的应用使用。无需安装任何东西。</translation></message>
+  <message><source>Brokers on this computer, for your own application.</source>
+    <translation>在本机运行 Broker，供您自己的应用使用。</translation></message>
   <message><source>Choose a file…</source>
     <translation>选择文件…</translation></message>
   <message><source>Connect to a cluster</source>
@@ -23339,8 +23318,8 @@
     <translation>更多配置…</translation></message>
   <message><source>Name</source>
     <translation>名称</translation></message>
-  <message><source>Paste what you have. Samsa fills in the form and tests the connection.</source>
-    <translation>粘贴手头的信息，Samsa 会填写表单并测试连接。</translation></message>
+  <message><source>Samsa fills in the form from what you paste.</source>
+    <translation>Samsa 会根据粘贴的内容填写表单。</translation></message>
   <message><source>Schema registry</source>
     <translation>Schema Registry</translation></message>
   <message><source>Start an empty cluster</source>
@@ -23419,6 +23398,8 @@
   <name>models::Attempt</name>
   <message><source>%1, port %2</source>
     <translation>%1，端口 %2</translation></message>
+  <message><source>%1-%2 at offset %3</source>
+    <translation>%1-%2 的偏移量 %3 处</translation></message>
   <message><source>API versions</source>
     <translation>API 版本</translation></message>
   <message><source>AWS credentials</source>
@@ -23765,8 +23746,12 @@
     <translation>%1；如果令牌端点使用私有 CA，请通过 https.ca.location 指定其 PEM 文件</translation></message>
   <message><source>%1; install samsa-supervisor beside this program, or set SAMSA_SUPERVISOR</source>
     <translation>%1；请将 samsa-supervisor 安装在本程序旁，或设置 SAMSA_SUPERVISOR</translation></message>
+  <message><source>%1; name the file's encoding (--encoding), or save it as UTF-8</source>
+    <translation>%1；请指定文件的编码（--encoding），或将其保存为 UTF-8</translation></message>
   <message><source>%1; run `gcloud auth application-default login` again</source>
     <translation>%1；请重新运行 `gcloud auth application-default login`</translation></message>
+  <message><source>%1; save the file as UTF-8</source>
+    <translation>%1；请将文件保存为 UTF-8</translation></message>
   <message><source>%1; the cluster keeps its ports</source>
     <translation>%1；集群的端口保持不变</translation></message>
   <message><source>'%1' is not a cipher suite</source>
@@ -23803,6 +23788,8 @@
     <translation>Apache Kafka 需要 Java，但未找到：请安装 JRE（17 或更高版本）或设置 JAVA_HOME</translation></message>
   <message><source>Apache Kafka stored %1 at its first start and ignores a new value in its properties file. Start the cluster and run 'kafka-configs.sh --alter --entity-type brokers --entity-default --add-config %1=%2'</source>
     <translation>Apache Kafka 在首次启动时已保存 %1，会忽略属性文件中的新值。请启动集群并运行“kafka-configs.sh --alter --entity-type brokers --entity-default --add-config %1=%2”</translation></message>
+  <message><source>As in Quarkus, these variables override the file: %1.</source>
+    <translation>与 Quarkus 中一样，以下变量会覆盖文件中的配置：%1。</translation></message>
   <message><source>As in the application, these files count too: %1.</source>
     <translation>与应用中一样，以下文件也会生效：%1。</translation></message>
   <message><source>As in the application, these variables override the file: %1.</source>
@@ -23835,8 +23822,12 @@
     <translation>偏移量 %2 处批次中的记录 %1 已损坏。</translation></message>
   <message><source>Samsa and the broker have no version of this request in common</source>
     <translation>Samsa 与 Broker 没有共同支持的此请求版本</translation></message>
+  <message><source>Samsa cannot read the encoding “%1”; give a name such as Windows-1252 or UTF-16LE</source>
+    <translation>Samsa 无法读取编码“%1”；请指定 Windows-1252 或 UTF-16LE 这样的名称</translation></message>
   <message><source>Samsa cannot read this import (%1), which may override the Kafka settings; use a copy of the file that has those settings instead of the import</source>
     <translation>Samsa 无法读取此导入项（%1），而其可能覆盖 Kafka 配置；请另存一份文件，在其中用这些配置代替导入项</translation></message>
+  <message><source>Samsa does not follow this setting, which may override the Kafka settings; use a copy of the file that has those settings instead</source>
+    <translation>Samsa 不处理此配置，而其可能覆盖 Kafka 配置；请另存一份文件，在其中直接写入那些配置</translation></message>
   <message><source>Samsa does not follow this variable; unset it, and name the file that has the Kafka settings</source>
     <translation>Samsa 不会解析此变量；请取消设置该变量，并指定含有 Kafka 配置的文件</translation></message>
   <message><source>String must be non-empty</source>
@@ -23855,6 +23846,8 @@
     <translation>其他节点正在运行。</translation></message>
   <message><source>The setting %1 is given twice; keep one of the two lines.</source>
     <translation>配置 %1 出现了两次；请只保留其中一行。</translation></message>
+  <message><source>The settings are those of the Quarkus profile %1.</source>
+    <translation>这些配置来自 Quarkus Profile %1。</translation></message>
   <message><source>The settings are those of the profile %1.</source>
     <translation>这些配置来自 Profile %1。</translation></message>
   <message><source>The value of %1 ends before its #. If the rest belongs to it, add quotes.</source>
@@ -24153,6 +24146,8 @@
     <translation>第 %1 行的 \u 后面没有四位十六进制数字；反斜杠请写作 \\</translation></message>
   <message><source>line %1 has more than HOST:PORT,...; a comment starts with #</source>
     <translation>第 %1 行含有 HOST:PORT,... 以外的内容；注释应以 # 开头</translation></message>
+  <message><source>line %1 is not UTF-8 text</source>
+    <translation>第 %1 行不是 UTF-8 文本</translation></message>
   <message><source>list %1: %2</source>
     <translation>列出 %1：%2</translation></message>
   <message><source>listen on %1: %2</source>
@@ -24319,6 +24314,8 @@
     <translation>地址后面必须是主机（如 host.docker.internal）或 HOST:PORT，不能是“%1”</translation></message>
   <message><source>the answer has no valid access_token</source>
     <translation>响应中没有有效的 access_token</translation></message>
+  <message><source>the application names no servers, so it uses Dev Services or localhost:9092</source>
+    <translation>应用未指定服务器，因此使用 Dev Services 或 localhost:9092</translation></message>
   <message><source>the broker closed the connection</source>
     <translation>Broker 关闭了连接</translation></message>
   <message><source>the broker closed the connection during the TLS handshake: is this its TLS port?</source>
@@ -24423,6 +24420,8 @@
     <translation>文件中没有 %1 的 Kafka 配置，只有 %2 的</translation></message>
   <message><source>the file is damaged or truncated</source>
     <translation>文件已损坏或被截断</translation></message>
+  <message><source>the file is not %1 text</source>
+    <translation>文件不是 %1 文本</translation></message>
   <message><source>the file is truncated</source>
     <translation>文件被截断</translation></message>
   <message><source>the file uses key derivation settings that Samsa does not support</source>
@@ -24475,6 +24474,8 @@
     <translation>Profile %1 可能在单独的文件中有其他配置；请向 Samsa 提供应用的文件路径，或直接使用该 Profile 的配置而不将其激活</translation></message>
   <message><source>the profiles %1 have different connection settings; set this variable to one of them, or remove the others from the text</source>
     <translation>Profile %1 的连接方式各不相同；请在运行命令时通过此变量指定其中一个，或从文本中移除其余的</translation></message>
+  <message><source>the profiles dev and prod have different connection settings; choose one with this variable, or with a line such as quarkus.profile=prod</source>
+    <translation>Profile dev 和 prod 的连接配置不同；请通过此变量或 quarkus.profile=prod 这样的一行来选择其中一个</translation></message>
   <message><source>the provider returned %1</source>
     <translation>服务商返回了 %1</translation></message>
   <message><source>the proxy could not reach it</source>
@@ -24605,6 +24606,8 @@
     <translation>此登录身份看不到 %1</translation></message>
   <message><source>this machine</source>
     <translation>本机</translation></message>
+  <message><source>this overrides the file in Quarkus, but the file may be another program's; unset the variable, or add a line such as quarkus.application.name=shop</source>
+    <translation>在 Quarkus 中此变量会覆盖文件中的配置，但该文件可能属于其他程序；请取消设置该变量，或添加 quarkus.application.name=shop 这样的一行</translation></message>
   <message><source>this session has no keychain</source>
     <translation>此会话没有密钥环</translation></message>
   <message><source>this supervisor does not support the call '%1'; it may be older than the calling program: stop the cluster and start it again</source>
@@ -24773,8 +24776,6 @@
     <translation>操作</translation></message>
   <message><source>After</source>
     <translation>更改后</translation></message>
-  <message><source>An undo is refused if the same thing has been changed again</source>
-    <translation>如果同一对象之后又被更改过，撤销会被拒绝</translation></message>
   <message><source>Before</source>
     <translation>更改前</translation></message>
   <message><source>Change</source>
@@ -24801,14 +24802,8 @@
     <translation>Samsa 登录 Kafka 所用的身份（如已知）</translation></message>
   <message><source>Time</source>
     <translation>时间</translation></message>
-  <message><source>Undo</source>
-    <translation>撤销</translation></message>
   <message><source>User</source>
     <translation>用户</translation></message>
-  <message><source>available</source>
-    <translation>可用</translation></message>
-  <message><source>unavailable</source>
-    <translation>不可用</translation></message>
 </context>
 <context>
   <name>models::client::ForeignAnswer</name>
@@ -25031,25 +25026,29 @@
     <translation>状态</translation></message>
   <message><source>broker %1</source>
     <translation>Broker %1</translation></message>
+  <message><source>compaction removes messages</source>
+    <translation>压实会移除消息</translation></message>
   <message><source>none</source>
     <translation>无</translation></message>
+  <message><source>the leader does not answer</source>
+    <translation>Leader 无响应</translation></message>
 </context>
 <context>
   <name>models::topics::SettingTableModel</name>
+  <message><source>%1 → %2</source><comment>before, after</comment>
+    <translation>%1 → %2</translation></message>
   <message><source>%1, read-only</source>
     <translation>%1，只读</translation></message>
   <message><source>%1, the default</source>
     <translation>%1，默认值</translation></message>
-  <message><source>New</source>
-    <translation>新值</translation></message>
-  <message><source>Now</source>
-    <translation>当前值</translation></message>
   <message><source>Read-only: cannot be changed while brokers are running.</source>
     <translation>只读：Broker 运行期间无法更改。</translation></message>
   <message><source>Set by</source>
     <translation>设置来源</translation></message>
   <message><source>Setting</source>
     <translation>配置</translation></message>
+  <message><source>Value</source>
+    <translation>值</translation></message>
   <message><source>What it does</source>
     <translation>作用</translation></message>
   <message><source>the default</source>
@@ -25181,8 +25180,6 @@
     <translation><numerusform>%Ln 条 ACL</numerusform></translation></message>
   <message numerus="yes"><source>%Ln ACL(s) matching nothing</source>
     <translation><numerusform>%Ln 条 ACL 无匹配</numerusform></translation></message>
-  <message numerus="yes"><source>%Ln principal(s)</source>
-    <translation><numerusform>%Ln 个主体</numerusform></translation></message>
   <message><source>ACLs</source>
     <translation>ACL</translation></message>
   <message><source>Access</source>
@@ -25304,8 +25301,8 @@
     <translation>取消</translation></message>
   <message><source>Checking…</source>
     <translation>正在检查…</translation></message>
-  <message><source>Choose a user or type a new name, and choose a topic. Samsa then shows what is missing. Nothing is changed until you confirm.</source>
-    <translation>选择用户或输入新名称，再选择主题，Samsa 就会显示还缺少什么。确认之前不会做任何更改。</translation></message>
+  <message><source>Choose a user and a topic to see what is missing. A new name creates a user.</source>
+    <translation>选择用户和主题，查看还缺少什么。输入新名称会创建用户。</translation></message>
   <message><source>Create login and give access</source>
     <translation>创建登录身份并授权</translation></message>
   <message><source>Give access</source>
@@ -25390,8 +25387,8 @@
     <translation>检查访问权限</translation></message>
   <message><source>Check the host: %1.</source>
     <translation>请检查主机：%1。</translation></message>
-  <message><source>Enter a name, or a pattern such as orders.*, to see who is allowed to use it. Add a principal to see which ACL decides.</source>
-    <translation>输入名称或 orders.* 这样的模式，查看谁可以使用。再添加主体，可查看由哪条 ACL 决定。</translation></message>
+  <message><source>Enter a name or a pattern such as orders.* to see who may use it.</source>
+    <translation>输入名称或 orders.* 这样的模式，查看谁可以使用。</translation></message>
   <message><source>Host</source>
     <translation>主机</translation></message>
   <message><source>Name of the resource</source>
@@ -25490,16 +25487,14 @@
     <translation>机制</translation></message>
   <message><source>More iterations make the password harder to guess and logins slower.</source>
     <translation>迭代次数越多，密码越难猜出，登录也越慢。</translation></message>
-  <message><source>On %1. The user logs in with SCRAM. Grant access with ACLs.</source>
-    <translation>在 %1 上。该用户通过 SCRAM 登录。请用 ACL 授予访问权限。</translation></message>
-  <message><source>Only a hash of the password is sent. Samsa does not store the password.</source>
-    <translation>只发送密码的哈希值。Samsa 不保存密码。</translation></message>
   <message><source>Password</source>
     <translation>密码</translation></message>
   <message><source>Password again</source>
     <translation>再次输入密码</translation></message>
   <message><source>Repeat</source>
     <translation>确认密码</translation></message>
+  <message><source>Samsa does not store the password.</source>
+    <translation>Samsa 不保存密码。</translation></message>
   <message><source>Show the plan</source>
     <translation>显示计划</translation></message>
   <message><source>The name starts or ends with a space.</source>
@@ -25508,6 +25503,8 @@
     <translation>旧密码仍可通过 %1 使用。请一并更改。</translation></message>
   <message><source>The passwords do not match.</source>
     <translation>两次输入的密码不一致。</translation></message>
+  <message><source>The user logs in to %1 with SCRAM.</source>
+    <translation>该用户通过 SCRAM 登录 %1。</translation></message>
   <message><source>This user already exists. Change its password instead.</source>
     <translation>此用户已存在，可直接更改其密码。</translation></message>
   <message><source>User</source>
@@ -25689,8 +25686,8 @@
     <translation>屏蔽告警</translation></message>
   <message><source>Rules</source>
     <translation>规则</translation></message>
-  <message><source>Their problems are muted, also those that have yet to begin. You are notified of each one that is still there afterwards.</source>
-    <translation>这些规则的问题将被屏蔽，包括尚未开始的问题。之后仍存在的每个问题都会通知您。</translation></message>
+  <message><source>This also mutes problems that begin later. You are notified of any that remain afterwards.</source>
+    <translation>稍后出现的问题也会被屏蔽。屏蔽结束后仍存在的问题会通知您。</translation></message>
   <message><source>Unmute</source>
     <translation>取消屏蔽</translation></message>
   <message><source>all rules of this cluster</source>
@@ -25795,8 +25792,6 @@
 </context>
 <context>
   <name>ui::applications::ApplicationsPage</name>
-  <message numerus="yes"><source>%Ln application(s)</source>
-    <translation><numerusform>%Ln 个应用</numerusform></translation></message>
   <message><source>A Flink job keeps its position in checkpoints</source>
     <translation>Flink 作业将位置保存在检查点中</translation></message>
   <message><source>Applications</source>
@@ -25805,16 +25800,14 @@
     <translation>筛选应用</translation></message>
   <message><source>It uses no transactions</source>
     <translation>它不使用事务</translation></message>
-  <message><source>No Kafka Streams or Flink application was found.</source>
-    <translation>未找到 Kafka Streams 或 Flink 应用。</translation></message>
+  <message><source>No Kafka Streams or Flink application was found</source>
+    <translation>未找到 Kafka Streams 或 Flink 应用</translation></message>
   <message><source>No application matches the filter.</source>
     <translation>没有符合筛选条件的应用。</translation></message>
   <message><source>No group is visible</source>
     <translation>没有可见的组</translation></message>
   <message><source>No topic of this application is known.</source>
     <translation>此应用没有已知的主题。</translation></message>
-  <message><source>None found, but the list is incomplete.</source>
-    <translation>未找到，但列表不完整。</translation></message>
   <message><source>Open group</source>
     <translation>打开组</translation></message>
   <message><source>Reset application</source>
@@ -25841,8 +25834,6 @@
     <translation>不确定。原因：%1。</translation></message>
   <message><source>incomplete</source>
     <translation>不完整</translation></message>
-  <message><source>its outputs are not known</source>
-    <translation>其输出未知</translation></message>
 </context>
 <context>
   <name>ui::audit::AuditPage</name>
@@ -25858,6 +25849,8 @@
     <translation>CSV</translation></message>
   <message><source>Changes</source>
     <translation>变更</translation></message>
+  <message><source>Changes that you make with Samsa appear here.</source>
+    <translation>通过 Samsa 所做的变更会显示在这里。</translation></message>
   <message><source>Cluster</source>
     <translation>集群</translation></message>
   <message><source>Connecting to %1. Choose Undo again once connected.</source>
@@ -25866,8 +25859,6 @@
     <translation>复制命令</translation></message>
   <message><source>Copy the command that makes the same change</source>
     <translation>复制可执行相同变更的命令</translation></message>
-  <message><source>Each change that Samsa makes is listed here, with the values before and after.</source>
-    <translation>Samsa 所做的每项变更都会列在这里，并附有变更前后的值。</translation></message>
   <message><source>Export the history</source>
     <translation>导出历史</translation></message>
   <message numerus="yes"><source>Exported %n change(s) to %1</source>
@@ -25896,10 +25887,10 @@
     <translation>还没有变更</translation></message>
   <message><source>No results</source>
     <translation>无结果</translation></message>
-  <message><source>Only the entries that match the filters are counted.</source>
-    <translation>只统计符合筛选条件的条目。</translation></message>
-  <message><source>Only the newest %L1 entries are listed and counted.</source>
-    <translation>只列出并统计最新的 %L1 个条目。</translation></message>
+  <message><source>Only the newest %L1 entries are listed</source>
+    <translation>只列出最新的 %L1 个条目</translation></message>
+  <message><source>Only what Samsa did on this computer is listed</source>
+    <translation>只列出 Samsa 在本机执行的操作</translation></message>
   <message><source>Read the history again</source>
     <translation>重新读取历史</translation></message>
   <message><source>Reading the history</source>
@@ -25916,8 +25907,6 @@
     <translation>所选变更</translation></message>
   <message><source>Show what an undo would restore</source>
     <translation>显示撤销将恢复的内容</translation></message>
-  <message><source>Summary</source>
-    <translation>摘要</translation></message>
   <message><source>The history cannot be read</source>
     <translation>无法读取历史</translation></message>
   <message><source>The history could not be written to %1: %2. Choose another folder.</source>
@@ -25943,8 +25932,6 @@
     <translation>%1 → %2</translation></message>
   <message><source>%1: %2</source><comment>name, value</comment>
     <translation>%1：%2</translation></message>
-  <message><source>Copy the record</source>
-    <translation>复制记录</translation></message>
   <message><source>Show the message</source>
     <translation>显示消息</translation></message>
   <message><source>Show the original</source>
@@ -25963,8 +25950,6 @@
     <translation>变更内容</translation></message>
   <message><source>What was planned</source>
     <translation>计划内容</translation></message>
-  <message><source>You can undo it, unless the same thing has been changed again.</source>
-    <translation>只要同一对象之后未再更改，就可以撤销。</translation></message>
   <message numerus="yes"><source>and %n more</source>
     <translation><numerusform>及另外 %n 个</numerusform></translation></message>
   <message><source>removed</source>
@@ -25976,18 +25961,6 @@
     <translation>%1（默认）</translation></message>
   <message><source>%1: %2</source><comment>Delete topic: orders</comment>
     <translation>%1：%2</translation></message>
-  <message numerus="yes"><source>%L1 of %Ln change(s) were applied</source>
-    <translation><numerusform>%Ln 项变更中已应用 %L1 项</numerusform></translation></message>
-  <message numerus="yes"><source>%Ln change(s) failed.</source>
-    <translation><numerusform>%Ln 项变更失败。</numerusform></translation></message>
-  <message numerus="yes"><source>%Ln change(s) have not finished.</source>
-    <translation><numerusform>%Ln 项变更尚未完成。</numerusform></translation></message>
-  <message numerus="yes"><source>%Ln change(s) left something out.</source>
-    <translation><numerusform>%Ln 项变更有遗漏。</numerusform></translation></message>
-  <message numerus="yes"><source>%Ln change(s) were applied</source>
-    <translation><numerusform>已应用 %Ln 项变更</numerusform></translation></message>
-  <message numerus="yes"><source>%Ln entry(s) record an unlock or a read of messages.</source>
-    <translation><numerusform>%Ln 个条目记录的是解锁或读取消息。</numerusform></translation></message>
   <message><source>Aborted a hanging transaction: %1</source>
     <translation>已中止悬挂事务：%1</translation></message>
   <message><source>Added connection %1</source>
@@ -26040,8 +26013,6 @@
     <translation>已从 %1 导出消息</translation></message>
   <message><source>Gave %1 access</source>
     <translation>已为 %1 授权</translation></message>
-  <message><source>History lists only what was done with Samsa on this computer.</source>
-    <translation>“历史”只列出在本机上通过 Samsa 执行的操作。</translation></message>
   <message><source>It failed.</source>
     <translation>执行失败。</translation></message>
   <message><source>It failed: %1</source>
@@ -26052,14 +26023,8 @@
     <translation>执行不完整：%1</translation></message>
   <message><source>It is not known whether the cluster applied it.</source>
     <translation>无法确定集群是否已应用此变更。</translation></message>
-  <message><source>It succeeded.</source>
-    <translation>执行成功。</translation></message>
   <message><source>Killed broker %1</source>
     <translation>已强制终止 Broker %1</translation></message>
-  <message><source>Latest entry</source>
-    <translation>最新条目</translation></message>
-  <message><source>Nothing was changed</source>
-    <translation>未做任何更改</translation></message>
   <message><source>Paused broker %1</source>
     <translation>已暂停 Broker %1</translation></message>
   <message><source>Paused connector %1</source>
@@ -26082,6 +26047,8 @@
     <translation>由 %1 于 %2 通过助手发起。</translation></message>
   <message><source>Requested on %1.</source>
     <translation>于 %1 发起。</translation></message>
+  <message numerus="yes"><source>Resent %1 dead letter(s) to %2</source>
+    <translation><numerusform>已向 %2 重新发送 %1 条死信</numerusform></translation></message>
   <message><source>Reset application %1</source>
     <translation>已重置应用 %1</translation></message>
   <message><source>Reset cluster %1</source>
@@ -26098,12 +26065,12 @@
     <translation>已恢复连接器 %1</translation></message>
   <message><source>Rewound cluster %1</source>
     <translation>已回退集群 %1</translation></message>
-  <message numerus="yes"><source>Samsa refused %Ln change(s).</source>
-    <translation><numerusform>Samsa 拒绝了 %Ln 项变更。</numerusform></translation></message>
   <message><source>Samsa refused it.</source>
     <translation>Samsa 已拒绝执行。</translation></message>
   <message><source>Samsa refused it: %1</source>
     <translation>Samsa 已拒绝执行：%1</translation></message>
+  <message numerus="yes"><source>Sent %1 message(s) to %2</source>
+    <translation><numerusform>已向 %2 发送 %1 条消息</numerusform></translation></message>
   <message><source>Sent a message to %1</source>
     <translation>已发送一条消息到 %1</translation></message>
   <message><source>Sent messages to %1</source>
@@ -26114,14 +26081,10 @@
     <translation>已启动 Broker %1</translation></message>
   <message><source>Stopped connector %1</source>
     <translation>已停止连接器 %1</translation></message>
-  <message><source>The cluster accepted it, and continued the work in the background.</source>
-    <translation>集群已接受，并转入后台继续执行。</translation></message>
-  <message numerus="yes"><source>The outcome of %Ln change(s) is unknown.</source>
-    <translation><numerusform>%Ln 项变更的结果未知。</numerusform></translation></message>
+  <message><source>The cluster continued it in the background.</source>
+    <translation>集群已转入后台继续执行。</translation></message>
   <message><source>Took snapshot %1</source>
     <translation>已创建快照 %1</translation></message>
-  <message><source>Undo is available</source>
-    <translation>可撤销</translation></message>
   <message><source>Undo: %1</source>
     <translation>撤销：%1</translation></message>
   <message><source>Unlocked %1</source>
@@ -26130,10 +26093,6 @@
     <translation>已注销 %1</translation></message>
   <message><source>Viewed the masked fields of %1</source>
     <translation>已查看 %1 的脱敏字段</translation></message>
-  <message><source>by %1</source>
-    <translation>操作者：%1</translation></message>
-  <message><source>unless changed again</source>
-    <translation>前提是此后未再更改</translation></message>
 </context>
 <context>
   <name>ui::backups::CopiesCard</name>
@@ -26187,8 +26146,6 @@
     <translation>备份点</translation></message>
   <message><source>Saved in</source>
     <translation>保存位置</translation></message>
-  <message><source>choose one to restore from</source>
-    <translation>选择一个用于恢复</translation></message>
 </context>
 <context>
   <name>ui::backups::RestorePanel</name>
@@ -26230,14 +26187,12 @@
     <translation>已停止的组将从原来的位置继续。</translation></message>
   <message><source>The new topics would count towards their lag.</source>
     <translation>新主题会计入这些组的积压。</translation></message>
-  <message><source>Tick the topics that you want back.</source>
+  <message><source>Tick the topics to restore.</source>
     <translation>请勾选要恢复的主题。</translation></message>
   <message numerus="yes"><source>Up to %1 message(s), %2.</source>
     <translation><numerusform>最多 %1 条消息，%2。</numerusform></translation></message>
   <message><source>With them</source>
     <translation>一并恢复</translation></message>
-  <message><source>You see a plan before anything changes.</source>
-    <translation>做出任何更改前会先显示计划。</translation></message>
   <message><source>all of them</source>
     <translation>全部</translation></message>
 </context>
@@ -26280,8 +26235,8 @@
     <translation>正在重新生成计划…</translation></message>
   <message><source>Show the plan</source>
     <translation>显示计划</translation></message>
-  <message><source>The form changed after you asked for the plan, so nothing was done. Try again.</source>
-    <translation>请求计划后表单发生了变化，因此未执行任何操作。请重试。</translation></message>
+  <message><source>The form has changed, so nothing was done. Try again.</source>
+    <translation>表单已更改，因此未执行任何操作。请重试。</translation></message>
   <message><source>The plan “%1” is ready. Nothing has been changed.</source>
     <translation>计划“%1”已就绪。尚未做任何更改。</translation></message>
   <message><source>Undo</source>
@@ -26406,8 +26361,6 @@
     <translation>所有配置</translation></message>
   <message><source>Change…</source>
     <translation>更改…</translation></message>
-  <message><source>Double-click a setting to edit it.</source>
-    <translation>双击配置即可编辑。</translation></message>
   <message><source>Filter settings</source>
     <translation>筛选配置</translation></message>
   <message><source>Loading the settings</source>
@@ -26590,8 +26543,8 @@
 </context>
 <context>
   <name>ui::clusters::ClustersPage</name>
-  <message><source>Add a connection or start a local cluster, and this page shows how each one is.</source>
-    <translation>添加连接或启动本地集群后，此页面会显示每个集群的状况。</translation></message>
+  <message><source>Add a connection, or start a local cluster.</source>
+    <translation>请添加连接，或启动本地集群。</translation></message>
   <message><source>All clusters</source>
     <translation>所有集群</translation></message>
   <message><source>Connect all</source>
@@ -26630,10 +26583,8 @@
   <name>ui::compose::ComposePage</name>
   <message><source>%1 is not connected. Your draft is kept.</source>
     <translation>%1 未连接。草稿会保留。</translation></message>
-  <message><source>%1 is stopped. Your draft is kept, and you can send it once the cluster runs.</source>
-    <translation>%1 已停止。草稿会保留，集群运行后即可发送。</translation></message>
-  <message><source>%1 on %2, partition %3, offset %4</source>
-    <translation>%2 上的 %1，分区 %3，偏移量 %4</translation></message>
+  <message><source>%1 is stopped. Your draft is kept.</source>
+    <translation>%1 已停止。草稿会保留。</translation></message>
   <message><source>%1, partition %2, offset %3</source>
     <translation>%1，分区 %2，偏移量 %3</translation></message>
   <message><source>Allow a value of zero bytes. To send a null value, choose Tombstone.</source>
@@ -26662,8 +26613,8 @@
     <translation>请先创建主题。</translation></message>
   <message><source>Discard the draft and start again</source>
     <translation>丢弃草稿并重新开始</translation></message>
-  <message><source>Draft saved at %1. It stays when you quit.</source>
-    <translation>草稿已于 %1 保存，退出后仍会保留。</translation></message>
+  <message><source>Draft saved</source>
+    <translation>草稿已保存</translation></message>
   <message><source>Drafts of a production or masked cluster are not saved when you quit.</source>
     <translation>退出时不会保存生产环境集群或脱敏集群的草稿。</translation></message>
   <message><source>Fill from the schema</source>
@@ -26684,12 +26635,10 @@
     <translation>修正值后才能发送。</translation></message>
   <message><source>Format</source>
     <translation>格式化</translation></message>
-  <message><source>From %1.</source>
-    <translation>来自 %1。</translation></message>
-  <message><source>From %1. It goes back without its failure headers; the dead letter stays.</source>
-    <translation>来自 %1。发回时不带失败信息消息头；死信仍会保留。</translation></message>
-  <message><source>From %1. Sending creates a new message; the original stays.</source>
-    <translation>来自 %1。发送会创建一条新消息；原消息仍会保留。</translation></message>
+  <message><source>From %1, partition %2, offset %3, without its failure headers.</source>
+    <translation>来自 %1，分区 %2，偏移量 %3，不含失败信息消息头。</translation></message>
+  <message><source>From %1, partition %2, offset %3.</source>
+    <translation>来自 %1，分区 %2，偏移量 %3。</translation></message>
   <message><source>Go to Topics</source>
     <translation>转到主题</translation></message>
   <message><source>Go to the problem</source>
@@ -26772,20 +26721,18 @@
     <translation>命令过长，无法在此显示，但可以复制。</translation></message>
   <message><source>The draft is still loading.</source>
     <translation>草稿仍在加载。</translation></message>
-  <message><source>The draft stays when you quit.</source>
-    <translation>退出后草稿仍会保留。</translation></message>
   <message><source>The samsa command that sends these messages</source>
     <translation>发送这些消息的 samsa 命令</translation></message>
-  <message><source>The schema could not be loaded. Your draft is kept.</source>
-    <translation>无法加载 Schema。草稿会保留。</translation></message>
+  <message><source>The schema could not be loaded.</source>
+    <translation>无法加载 Schema。</translation></message>
   <message><source>The schema registry could not be read, so the topic's schema is unknown: %1</source>
     <translation>无法读取 Schema Registry，因此主题的 Schema 未知：%1</translation></message>
   <message><source>The schema registry or the brokers are slow to answer. You can keep writing.</source>
     <translation>Schema Registry 或 Broker 响应缓慢。可以继续编写。</translation></message>
   <message><source>The text is not valid JSON, so it cannot be formatted.</source>
     <translation>文本不是有效的 JSON，因此无法格式化。</translation></message>
-  <message><source>The topic %1 does not exist. Your draft is kept: create the topic, or choose another one.</source>
-    <translation>主题 %1 不存在。草稿会保留：请创建该主题或选择其他主题。</translation></message>
+  <message><source>The topic %1 does not exist. Create it, or choose another.</source>
+    <translation>主题 %1 不存在。请创建该主题或选择其他主题。</translation></message>
   <message><source>The topic does not exist.</source>
     <translation>主题不存在。</translation></message>
   <message><source>The value cannot be edited field by field. %1</source>
@@ -26828,8 +26775,6 @@
     <translation>JSON，%1</translation></message>
   <message><source>Loading…</source>
     <translation>正在加载…</translation></message>
-  <message><source>No changes yet</source>
-    <translation>还没有变更</translation></message>
   <message><source>Not checked: the registry could not be read.</source>
     <translation>未校验：无法读取 Registry。</translation></message>
   <message><source>Tombstone</source>
@@ -26869,10 +26814,6 @@
     <translation>向 %2 上的 %1 发送墓碑消息</translation></message>
   <message><source>Topic</source>
     <translation>主题</translation></message>
-  <message><source>count, rate and placeholders</source>
-    <translation>数量、速率和占位符</translation></message>
-  <message><source>timestamp and partitioner</source>
-    <translation>时间戳和分区器</translation></message>
 </context>
 <context>
   <name>ui::compose::Fold</name>
@@ -26974,8 +26915,6 @@
     <translation>与值中的 %1 不一致</translation></message>
   <message><source>From a field</source>
     <translation>取自字段</translation></message>
-  <message><source>Matches %1 in the value</source>
-    <translation>与值中的 %1 一致</translation></message>
   <message><source>Take the key of each message from a field of its value</source>
     <translation>从每条消息的值中取一个字段作为键</translation></message>
   <message><source>The next key is %1</source>
@@ -26985,8 +26924,6 @@
 </context>
 <context>
   <name>ui::compose::KeyPastCard</name>
-  <message><source>Compaction will keep only the newest value.</source>
-    <translation>压实后只会保留最新的值。</translation></message>
   <message><source>Compaction will remove these values.</source>
     <translation>压实会移除这些值。</translation></message>
   <message><source>Edit the latest</source>
@@ -27007,8 +26944,8 @@
     <translation>偏移量</translation></message>
   <message><source>Partition</source>
     <translation>分区</translation></message>
-  <message><source>Read at %1.</source>
-    <translation>读取于 %1。</translation></message>
+  <message><source>Read at %1</source>
+    <translation>读取于 %1</translation></message>
   <message><source>Read up to 512 MB of the topic, for at most 15 seconds</source>
     <translation>最多读取该主题 512 MB 的数据，用时不超过 15 秒</translation></message>
   <message><source>Reading the topic…</source>
@@ -27083,8 +27020,6 @@
     <translation>用作草稿</translation></message>
   <message><source>Value</source>
     <translation>值</translation></message>
-  <message><source>What you send is listed here.</source>
-    <translation>发送过的内容会列在这里。</translation></message>
   <message><source>masked</source>
     <translation>已脱敏</translation></message>
 </context>
@@ -27158,8 +27093,6 @@
     <translation>读取此主题的组</translation></message>
   <message><source>Lag</source>
     <translation>积压</translation></message>
-  <message><source>No group reads this topic.</source>
-    <translation>没有组读取此主题。</translation></message>
   <message><source>None is known, but there may be some.</source>
     <translation>未发现，但仍可能存在。</translation></message>
   <message><source>State</source>
@@ -27188,8 +27121,8 @@
 </context>
 <context>
   <name>ui::connect::ConfigForm</name>
-  <message><source>Enter this value again. It may be secret, so it was not saved with the draft.</source>
-    <translation>请重新输入此值。它可能是机密，因此未随草稿保存。</translation></message>
+  <message><source>Enter this value again. Drafts keep no secrets.</source>
+    <translation>请重新输入此值。草稿不保存机密。</translation></message>
   <message><source>No setting matches.</source>
     <translation>没有匹配的配置。</translation></message>
   <message><source>Not known to this plugin</source>
@@ -27368,8 +27301,8 @@
     <translation>Connect 日志级别…</translation></message>
   <message><source>Connect plugins…</source>
     <translation>Connect 插件…</translation></message>
-  <message><source>Connect to see its connectors. Its brokers do not have to answer.</source>
-    <translation>连接后即可查看其连接器，无需 Broker 响应。</translation></message>
+  <message><source>Connect to see its connectors.</source>
+    <translation>连接后即可查看其连接器。</translation></message>
   <message><source>Connectors</source>
     <translation>连接器</translation></message>
   <message><source>Create a source or a sink from one of the worker's plugins</source>
@@ -27378,8 +27311,8 @@
     <translation>丢弃</translation></message>
   <message><source>Discard the draft?</source>
     <translation>丢弃草稿？</translation></message>
-  <message><source>Enter the address of a Connect worker to see, create and repair its connectors here.</source>
-    <translation>输入 Connect Worker 的地址，即可在此查看、创建和修复其连接器。</translation></message>
+  <message><source>Enter the address of a Connect worker to manage its connectors.</source>
+    <translation>输入 Connect Worker 的地址，即可管理其连接器。</translation></message>
   <message><source>Enter the addresses of this cluster's Connect workers</source>
     <translation>输入此集群的 Connect Worker 地址</translation></message>
   <message><source>Filter connectors</source>
@@ -27447,8 +27380,6 @@
     <translation>操作</translation></message>
   <message><source>Actions on the connector</source>
     <translation>对连接器的操作</translation></message>
-  <message><source>An action applies to each one for which it makes sense.</source>
-    <translation>操作会应用于每个适用的连接器。</translation></message>
   <message><source>As of %1</source>
     <translation>截至 %1</translation></message>
   <message><source>Configuration</source>
@@ -27504,6 +27435,8 @@
     <translation>偏移量</translation></message>
   <message><source>Offsets as JSON</source>
     <translation>JSON 格式的偏移量</translation></message>
+  <message><source>Only the entries that you change are sent. An offset of null resets its partition.</source>
+    <translation>只会发送更改过的条目。偏移量为 null 会重置其分区。</translation></message>
   <message><source>Partition</source>
     <translation>分区</translation></message>
   <message><source>Reset all…</source>
@@ -27512,8 +27445,6 @@
     <translation>重置所选…</translation></message>
   <message><source>The connector has not committed any offsets.</source>
     <translation>连接器尚未提交任何偏移量。</translation></message>
-  <message><source>The plugin decides what its partitions and offsets mean. Only the entries that you change are sent, and an offset of null resets its partition.</source>
-    <translation>分区和偏移量的含义由插件决定。只会发送更改过的条目，偏移量为 null 会重置其分区。</translation></message>
   <message><source>The sink continues with the message at this offset.</source>
     <translation>Sink 将从此偏移量处的消息继续。</translation></message>
   <message><source>Topic</source>
@@ -27530,6 +27461,8 @@
     <translation>%1，分区 %2，偏移量 %3：%4</translation></message>
   <message><source>About the selected message: %1</source>
     <translation>关于所选消息：%1</translation></message>
+  <message><source>All of its tasks are running.</source>
+    <translation>其所有任务都在运行。</translation></message>
   <message><source>Cancel</source>
     <translation>取消</translation></message>
   <message><source>Close</source>
@@ -27554,14 +27487,12 @@
     <translation>容错</translation></message>
   <message><source>Examining the failure…</source>
     <translation>正在分析故障…</translation></message>
-  <message><source>It has no tasks, and moves no data until you resume it.</source>
-    <translation>它没有任务，恢复之前不会传输数据。</translation></message>
   <message><source>It moves no data until you resume it.</source>
     <translation>恢复之前，它不会传输数据。</translation></message>
+  <message><source>It moves no data. Its settings may match nothing; see the worker's log.</source>
+    <translation>连接器未传输数据。其配置可能没有匹配到任何内容；详情见 Worker 的日志。</translation></message>
   <message><source>Its tasks are not all running yet.</source>
     <translation>其任务尚未全部运行。</translation></message>
-  <message><source>Kafka Connect reports that the connector and all of its tasks are running.</source>
-    <translation>Kafka Connect 报告连接器及其所有任务都在运行。</translation></message>
   <message><source>Lag</source>
     <translation>积压</translation></message>
   <message><source>Main settings</source>
@@ -27572,10 +27503,8 @@
     <translation>可能导致问题的消息</translation></message>
   <message><source>No lag has been measured yet</source>
     <translation>尚未测得积压</translation></message>
-  <message><source>No worker runs the connector or one of its tasks. A rebalance causes this for a moment. If it lasts, a worker may have left.</source>
-    <translation>连接器或其某个任务没有 Worker 运行。再均衡会短暂导致这种情况。如果持续存在，可能有 Worker 已离开。</translation></message>
-  <message><source>Not set</source>
-    <translation>未设置</translation></message>
+  <message><source>No worker runs it or one of its tasks. If this outlasts a rebalance, a worker may have left.</source>
+    <translation>连接器或其某个任务没有 Worker 运行。如果再均衡结束后仍是如此，可能有 Worker 已离开。</translation></message>
   <message><source>Plugin</source>
     <translation>插件</translation></message>
   <message><source>Restart task %1</source>
@@ -27600,16 +27529,14 @@
     <translation>任务 %1</translation></message>
   <message><source>Tasks</source>
     <translation>任务</translation></message>
-  <message><source>The connector has started no task, so it moves no data. Its settings may match nothing; the worker's log has the details.</source>
-    <translation>连接器未启动任何任务，因此不传输数据。其配置可能没有匹配到任何内容；详情见 Worker 的日志。</translation></message>
   <message><source>The failure could not be examined: %1</source>
     <translation>无法分析此故障：%1</translation></message>
   <message numerus="yes"><source>The sink has not committed %n message(s) before this one. A skip would pass over them too, and they may not have been delivered.</source>
     <translation><numerusform>Sink 尚未提交此消息之前的 %n 条消息。跳过时它们也会被略过，而它们可能尚未投递。</numerusform></translation></message>
   <message><source>The worker reports a state that Samsa does not know.</source>
     <translation>Worker 报告了 Samsa 不认识的状态。</translation></message>
-  <message><source>To lose nothing else, let the sink take one message at a time. It delivers the earlier ones and fails again, exactly on this message. Then skip it, and undo the edit under Activity, because it slows the sink.</source>
-    <translation>为避免丢失其他消息，请让 Sink 每次只处理一条消息。它会投递更早的消息，并恰好在此消息处再次失败。随后跳过此消息，并在“活动”中撤销该编辑，因为它会拖慢 Sink。</translation></message>
+  <message><source>To deliver them first, let the sink take one message at a time. When it fails again, skip this message and undo that edit in History.</source>
+    <translation>要先投递这些消息，请让 Sink 每次只处理一条消息。再次失败时，跳过此消息，并在“历史”中撤销该编辑。</translation></message>
   <message><source>Topic pattern</source>
     <translation>主题模式</translation></message>
   <message><source>Topics</source>
@@ -27622,8 +27549,6 @@
     <translation>任务 %1 失败的原因</translation></message>
   <message><source>Why the connector failed</source>
     <translation>连接器失败的原因</translation></message>
-  <message><source>Worker's default</source>
-    <translation>Worker 的默认值</translation></message>
   <message><source>the stack trace</source>
     <translation>堆栈跟踪</translation></message>
 </context>
@@ -27678,6 +27603,8 @@
     <translation>添加连接</translation></message>
   <message><source>Cancel</source>
     <translation>取消</translation></message>
+  <message><source>Check the name and the access, and then connect.</source>
+    <translation>请检查名称和访问权限，然后连接。</translation></message>
   <message><source>Complete the form first</source>
     <translation>请先填完表单</translation></message>
   <message><source>Connect</source>
@@ -27694,8 +27621,8 @@
     <translation>%1 的密码需要用到它。</translation></message>
   <message><source>Needed for this connection's passwords.</source>
     <translation>此连接的密码需要用到它。</translation></message>
-  <message><source>Passwords are not saved. They are forgotten when Samsa closes.</source>
-    <translation>密码不会保存，Samsa 关闭后即被清除。</translation></message>
+  <message><source>Passwords are forgotten when Samsa closes.</source>
+    <translation>Samsa 关闭后，密码即被清除。</translation></message>
   <message><source>Passwords are saved in the keychain.</source>
     <translation>密码保存在密钥环中。</translation></message>
   <message><source>Passwords are saved in the vault.</source>
@@ -27708,8 +27635,6 @@
     <translation>移除…</translation></message>
   <message><source>Samsa has filled in the form. Paste again to replace it.</source>
     <translation>Samsa 已填写表单。再次粘贴即可替换。</translation></message>
-  <message><source>Samsa has filled in the settings. Check the name and the access, and then connect.</source>
-    <translation>Samsa 已填好配置。请检查名称和访问权限，然后连接。</translation></message>
   <message><source>Save</source>
     <translation>保存</translation></message>
   <message><source>Unlock the vault…</source>
@@ -27968,10 +27893,10 @@
     <translation>平台</translation></message>
   <message><source>Reading the contexts of kubectl</source>
     <translation>正在读取 kubectl 的上下文</translation></message>
+  <message><source>Samsa finds clusters with your kubectl, and changes nothing in Kubernetes.</source>
+    <translation>Samsa 使用您的 kubectl 查找集群，不会更改 Kubernetes 中的任何内容。</translation></message>
   <message><source>Samsa needs kubectl for this</source>
     <translation>此功能需要 kubectl</translation></message>
-  <message><source>Samsa uses your own kubectl and its login. It finds the clusters of Strimzi and of other charts, and reaches their brokers through port-forwards. It changes nothing in Kubernetes.</source>
-    <translation>Samsa 使用您自己的 kubectl 及其登录身份，查找 Strimzi 和其他 Chart 部署的集群，并通过端口转发访问其 Broker。它不会更改 Kubernetes 中的任何内容。</translation></message>
   <message><source>State</source>
     <translation>状态</translation></message>
   <message><source>The cluster is not ready: %1</source>
@@ -28020,10 +27945,10 @@
     <translation>无法将 %1 作为客户端配置文件读取。</translation></message>
   <message><source>Client settings</source>
     <translation>客户端配置</translation></message>
+  <message><source>Paste an address or a connection string, or drop a client.properties, application.yml or .env file.</source>
+    <translation>粘贴地址或连接字符串，或将 client.properties、application.yml、.env 文件拖放到此处。</translation></message>
   <message><source>Paste anything</source>
     <translation>粘贴任意内容</translation></message>
-  <message><source>Paste anything: an address, a connection string, or a client.properties, application.yml or .env file. You can also drop a file here.</source>
-    <translation>可粘贴任意内容：地址、连接字符串，或 client.properties、application.yml、.env 文件。也可以将文件拖放到此处。</translation></message>
 </context>
 <context>
   <name>ui::connections::PemField</name>
@@ -28205,10 +28130,10 @@
     <translation>历史</translation></message>
   <message><source>Name</source>
     <translation>名称</translation></message>
-  <message><source>This connection is read-only. Until it locks again, you can make changes. Each change shows a plan first and is recorded in History.</source>
-    <translation>此连接为只读。在再次锁定之前，您可以进行更改。每项变更都会先显示计划，并记入“历史”。</translation></message>
-  <message><source>This is a production cluster. Until it locks again, you can make changes. Each change shows a plan first and is recorded in History.</source>
-    <translation>这是生产环境集群。在再次锁定之前，您可以进行更改。每项变更都会先显示计划，并记入“历史”。</translation></message>
+  <message><source>This connection is read-only. You can make changes until it locks again.</source>
+    <translation>此连接为只读。在再次锁定之前，您可以进行更改。</translation></message>
+  <message><source>This is a production cluster. You can make changes until it locks again.</source>
+    <translation>这是生产环境集群。在再次锁定之前，您可以进行更改。</translation></message>
   <message><source>Type “%1” to unlock it.</source>
     <translation>输入“%1”以解锁。</translation></message>
   <message><source>Unlock</source>
@@ -28238,6 +28163,8 @@
     <translation>创建保险库</translation></message>
   <message><source>Creating…</source>
     <translation>正在创建…</translation></message>
+  <message><source>It encrypts your saved passwords and keys. If you forget it, you must enter them again.</source>
+    <translation>主密码用于加密已保存的密码和密钥。如果忘记主密码，就必须重新输入这些内容。</translation></message>
   <message><source>Master password</source>
     <translation>主密码</translation></message>
   <message><source>New password</source>
@@ -28246,8 +28173,6 @@
     <translation>保险库文件的旧副本仍可用旧密码打开。</translation></message>
   <message><source>Repeat</source>
     <translation>再次输入</translation></message>
-  <message><source>Samsa stores passwords and keys in a file encrypted with this master password. If you forget it, you must enter them again.</source>
-    <translation>Samsa 将密码和密钥存放在用此主密码加密的文件中。如果忘记主密码，就必须重新输入它们。</translation></message>
   <message><source>The master password is not stored.</source>
     <translation>主密码不会被保存。</translation></message>
   <message><source>The passwords do not match.</source>
@@ -28363,8 +28288,6 @@
     <translation>如果您的应用写入自定义消息头，请指定其名称。Kafka Connect 仅在 errors.deadletterqueue.context.headers.enable=true 时写入这些消息头。</translation></message>
   <message><source>Include them</source>
     <translation>包含在内</translation></message>
-  <message><source>Judging by the names, its failed messages go to %1.</source>
-    <translation>从名称判断，其失败的消息会进入 %1。</translation></message>
   <message><source>Look for dead letters among all messages of this topic</source>
     <translation>在此主题的所有消息中查找死信</translation></message>
   <message><source>Look for the dead letters of %1 in another topic</source>
@@ -28379,7 +28302,7 @@
     <translation>未勾选任何死信，因此没有可修复的内容。</translation></message>
   <message><source>No dead letters in %1</source>
     <translation>%1 中没有死信</translation></message>
-  <message><source>No dead letters in what could be read</source>
+  <message><source>No dead letters in the part that could be read</source>
     <translation>已读取的部分中没有死信</translation></message>
   <message><source>No recent dead letters in %1</source>
     <translation>%1 中最近没有死信</translation></message>
@@ -28437,6 +28360,8 @@
     <translation>这些死信无法脱敏，因此未列出。</translation></message>
   <message><source>They could not be masked, or the masking rules cover their failure headers. %1</source>
     <translation>这些死信无法脱敏，或脱敏规则覆盖了其失败信息消息头。%1</translation></message>
+  <message><source>They probably go to %1.</source>
+    <translation>死信很可能发往 %1。</translation></message>
   <message><source>Tick the messages that you want to send</source>
     <translation>请勾选要发送的消息</translation></message>
   <message><source>Wait until these dead letters have been sent.</source>
@@ -28661,12 +28586,12 @@
 </context>
 <context>
   <name>ui::erasure::ErasuresPage</name>
+  <message><source>After you delete a key with Samsa, this page shows when its old values are gone.</source>
+    <translation>用 Samsa 删除键后，此页面会显示其旧值何时消失。</translation></message>
   <message><source>Check again</source>
     <translation>重新检查</translation></message>
   <message><source>Checked at %1</source>
     <translation>检查于 %1</translation></message>
-  <message><source>Choose Delete this key… on a message. This page then says when its old values are gone.</source>
-    <translation>在消息上选择“删除此键…”。此页面随后会显示其旧值何时消失。</translation></message>
   <message><source>Connecting to %1</source>
     <translation>正在连接 %1</translation></message>
   <message><source>Could not check the deleted keys</source>
@@ -28677,6 +28602,8 @@
     <translation>在其他主题中查找</translation></message>
   <message><source>Looking for the values of deleted keys</source>
     <translation>正在查找已删除键的值</translation></message>
+  <message><source>No deleted keys to check</source>
+    <translation>没有需要检查的已删除键</translation></message>
   <message><source>No setting would shorten the wait of the selected key</source>
     <translation>没有配置能缩短所选键的等待时间</translation></message>
   <message><source>Plan a shorter max.compaction.lag.ms for the topic</source>
@@ -28685,8 +28612,6 @@
     <translation>为所选键再准备一条墓碑消息</translation></message>
   <message><source>Read the topic again, and look for the values of the deleted keys</source>
     <translation>重新读取主题，并查找已删除键的值</translation></message>
-  <message><source>Samsa has noted no deleted key</source>
-    <translation>Samsa 未记录任何已删除的键</translation></message>
   <message><source>Send</source>
     <translation>发送</translation></message>
   <message><source>Send another tombstone…</source>
@@ -28776,10 +28701,10 @@
     <translation>在新标签页中打开</translation></message>
   <message><source>Open its group</source>
     <translation>打开其消费者组</translation></message>
+  <message><source>Parts of the flow have not been read.</source>
+    <translation>数据流的部分内容尚未读取。</translation></message>
   <message><source>Problems</source>
     <translation>问题</translation></message>
-  <message><source>Rates are messages per second</source>
-    <translation>速率单位为条/秒</translation></message>
   <message><source>Read the cluster and its services again</source>
     <translation>重新读取集群及其服务</translation></message>
   <message><source>Refresh</source>
@@ -28800,8 +28725,6 @@
     <translation>只显示相连的内容</translation></message>
   <message><source>Show what is upstream and downstream of the selection</source>
     <translation>显示所选项的上游和下游</translation></message>
-  <message><source>Some parts of the flow have not been read, so Samsa cannot tell whether they have problems.</source>
-    <translation>数据流的部分内容尚未读取，因此 Samsa 无法判断其中是否有问题。</translation></message>
   <message><source>Still checking for problems…</source>
     <translation>仍在检查问题…</translation></message>
   <message><source>Still reading: %1</source>
@@ -29004,8 +28927,10 @@
     <translation>它可能已被删除，或还没有成员。</translation></message>
   <message><source>It may still exist, because %1.</source>
     <translation>它可能仍然存在。原因：%1。</translation></message>
-  <message><source>Its offsets may also have expired, or been deleted.</source>
-    <translation>其偏移量也可能已过期或被删除。</translation></message>
+  <message><source>Its consumers commit without joining the group, as Flink does.</source>
+    <translation>其消费者不加入组就直接提交，Flink 就是如此。</translation></message>
+  <message><source>Its offsets may have expired or been deleted, or its consumers may store them elsewhere.</source>
+    <translation>其偏移量可能已过期或被删除，也可能由消费者存储在别处。</translation></message>
   <message><source>Kafka cannot remove members of a %1 group</source>
     <translation>Kafka 无法移除 %1 组的成员</translation></message>
   <message><source>Lag by member</source>
@@ -29016,10 +28941,10 @@
     <translation>正在从 %1 加载组</translation></message>
   <message><source>Members</source>
     <translation>成员</translation></message>
-  <message><source>Move the stopped group past this message. You see the plan first.</source>
-    <translation>让已停止的组越过此消息。会先显示计划。</translation></message>
-  <message><source>No active members. The group's offsets are kept until they expire.</source>
-    <translation>没有活跃成员。组的偏移量会保留到过期为止。</translation></message>
+  <message><source>Move the stopped group past this message</source>
+    <translation>让已停止的组越过此消息</translation></message>
+  <message><source>No active members</source>
+    <translation>没有活跃成员</translation></message>
   <message><source>No offsets committed yet</source>
     <translation>尚未提交偏移量</translation></message>
   <message><source>No partitions to show</source>
@@ -29054,8 +28979,6 @@
     <translation>第一条未读消息</translation></message>
   <message><source>The group %1 was not found</source>
     <translation>未找到组 %1</translation></message>
-  <message><source>The group is in use but has no members. Its consumers commit without joining, as Flink does.</source>
-    <translation>该组正在使用，但没有成员。其消费者不加入组就直接提交，Flink 就是如此。</translation></message>
   <message><source>The members could not be read: %1</source>
     <translation>无法读取成员：%1</translation></message>
   <message><source>The message it is stuck on</source>
@@ -29066,8 +28989,6 @@
     <translation>无法读取偏移量</translation></message>
   <message><source>There is no group %1</source>
     <translation>组 %1 不存在</translation></message>
-  <message><source>They appear with the group's first commit.</source>
-    <translation>组第一次提交后就会出现。</translation></message>
   <message><source>This group has never committed.</source>
     <translation>此组从未提交过。</translation></message>
   <message><source>Try again</source>
@@ -29079,12 +29000,10 @@
     <translation>%1 组</translation></message>
   <message numerus="yes"><source>%1 message(s) behind in all groups</source>
     <translation><numerusform>所有组共落后 %1 条消息</numerusform></translation></message>
-  <message numerus="yes"><source>%Ln group(s)</source>
-    <translation><numerusform>%Ln 个组</numerusform></translation></message>
   <message><source>A group appears when its first consumer joins or commits an offset.</source>
     <translation>第一个消费者加入或提交偏移量后，组就会出现。</translation></message>
-  <message><source>Change where this group continues reading. You see the plan first.</source>
-    <translation>更改此组继续读取的位置。会先显示计划。</translation></message>
+  <message><source>Change where this group continues reading</source>
+    <translation>更改此组继续读取的位置</translation></message>
   <message><source>Consumer groups</source>
     <translation>消费者组</translation></message>
   <message><source>Consumers</source>
@@ -29105,6 +29024,8 @@
     <translation>此组落后时接收桌面通知</translation></message>
   <message><source>Groups</source>
     <translation>组</translation></message>
+  <message><source>Groups may be missing, because %1.</source>
+    <translation>可能有组未列出。原因：%1。</translation></message>
   <message><source>Lag alert</source>
     <translation>积压告警</translation></message>
   <message><source>Loading the groups of %1</source>
@@ -29125,8 +29046,8 @@
     <translation>重新加载组</translation></message>
   <message><source>Reset offsets</source>
     <translation>重置偏移量</translation></message>
-  <message><source>Restore the offsets from before the last change made here. You see the plan first.</source>
-    <translation>恢复在此处上次变更之前的偏移量。会先显示计划。</translation></message>
+  <message><source>Restore the offsets from before the last change made here</source>
+    <translation>恢复在此处上次变更之前的偏移量</translation></message>
   <message><source>Select a group first</source>
     <translation>请先选择组</translation></message>
   <message><source>Select a single group</source>
@@ -29145,8 +29066,6 @@
     <translation>集群未连接</translation></message>
   <message><source>There is nothing to undo</source>
     <translation>没有可撤销的内容</translation></message>
-  <message><source>There may be some, because %1.</source>
-    <translation>可能存在一些组。原因：%1。</translation></message>
   <message><source>Topology and tasks</source>
     <translation>拓扑和任务</translation></message>
   <message><source>Undo the last change</source>
@@ -29281,8 +29200,6 @@
     <translation>主题</translation></message>
   <message><source>Which partitions</source>
     <translation>哪些分区</translation></message>
-  <message><source>You see the plan before anything is changed.</source>
-    <translation>做任何更改之前都会先显示计划。</translation></message>
   <message><source>a number of messages back or ahead</source>
     <translation>后退或前进若干条消息</translation></message>
   <message><source>a point in time</source>
@@ -29520,8 +29437,8 @@
     <translation>语句执行失败</translation></message>
   <message><source>Waiting for ksqlDB</source>
     <translation>正在等待 ksqlDB</translation></message>
-  <message><source>Write a statement and press %1, or double-click a stream to query it. A statement that changes something shows its plan first.</source>
-    <translation>编写语句后按 %1，或双击某个流进行查询。执行变更的语句会先显示计划。</translation></message>
+  <message><source>Write a statement and press %1, or double-click a stream.</source>
+    <translation>编写语句后按 %1，或双击某个流。</translation></message>
   <message><source>failed after %1</source>
     <translation>%1 后失败</translation></message>
   <message><source>stopped after %1</source>
@@ -29531,8 +29448,8 @@
   <name>ui::lab::CheckupPage</name>
   <message><source>%1: </source>
     <translation>%1：</translation></message>
-  <message><source>Brokers see what was delivered, not what was processed</source>
-    <translation>Broker 只能看到投递了什么，看不到处理了什么</translation></message>
+  <message><source>Brokers see what was delivered, not what was processed.</source>
+    <translation>Broker 只能看到投递了什么，看不到处理了什么。</translation></message>
   <message><source>Check-up</source>
     <translation>体检</translation></message>
   <message><source>Client</source>
@@ -29555,10 +29472,6 @@
     <translation>显示客户端的流量</translation></message>
   <message><source>Show the messages</source>
     <translation>显示消息</translation></message>
-  <message><source>The evidence of the selected finding appears here.</source>
-    <translation>所选发现的证据会显示在这里。</translation></message>
-  <message><source>There is nothing more to show.</source>
-    <translation>没有更多可显示的内容。</translation></message>
   <message><source>This evidence names no messages</source>
     <translation>此证据未涉及具体消息</translation></message>
   <message><source>This finding names no client</source>
@@ -29582,12 +29495,12 @@
     <translation>Broker 和客户端关系图</translation></message>
   <message><source>No client is connected to the brokers that answer.</source>
     <translation>有响应的 Broker 上没有客户端连接。</translation></message>
-  <message><source>No client is connected. Yours appear here when they connect.</source>
-    <translation>没有客户端连接。您的客户端连接后会显示在这里。</translation></message>
   <message><source>Show the traffic of %1</source>
     <translation>显示 %1 的流量</translation></message>
   <message><source>The clients are not known yet.</source>
     <translation>客户端尚未知。</translation></message>
+  <message><source>Your clients appear here when they connect.</source>
+    <translation>您的客户端连接后会显示在这里。</translation></message>
 </context>
 <context>
   <name>ui::lab::ConnectionsPage</name>
@@ -29603,10 +29516,10 @@
     <translation>连接</translation></message>
   <message><source>Groups</source>
     <translation>组</translation></message>
-  <message><source>No client is connected. Samsa's own are left out.</source>
-    <translation>没有客户端连接。Samsa 自己的客户端不计在内。</translation></message>
   <message><source>None found, but the list is incomplete.</source>
     <translation>未找到，但列表不完整。</translation></message>
+  <message><source>None of your clients is connected.</source>
+    <translation>您的客户端均未连接。</translation></message>
   <message><source>Requests</source>
     <translation>请求</translation></message>
   <message><source>Show its requests</source>
@@ -29660,14 +29573,14 @@
     <translation>使数据老化；客户端仍使用真实时间</translation></message>
   <message><source>Brokers and clients</source>
     <translation>Broker 和客户端</translation></message>
-  <message><source>Brokers see what was delivered, not what was processed.</source>
-    <translation>Broker 只能看到投递了什么，看不到处理了什么。</translation></message>
   <message><source>Check-up</source>
     <translation>体检</translation></message>
   <message><source>Clear</source>
     <translation>清除</translation></message>
   <message><source>Clear fault %1</source>
     <translation>清除故障 %1</translation></message>
+  <message><source>Click the map to add a fault.</source>
+    <translation>点击图中位置即可添加故障。</translation></message>
   <message><source>Clock</source>
     <translation>时钟</translation></message>
   <message><source>Connect a producer first, or start the demo</source>
@@ -29704,8 +29617,6 @@
     <translation>隐藏</translation></message>
   <message><source>Keep the cluster's data as it is now, to rewind to or to fork</source>
     <translation>保存集群当前的数据，以便回退或分叉</translation></message>
-  <message><source>Keeps the messages, offsets, schemas and ACLs of %1 as they are now. Its brokers stand still for a moment.</source>
-    <translation>保存 %1 当前的消息、偏移量、Schema 和 ACL。其 Broker 会短暂停顿。</translation></message>
   <message><source>Lab</source>
     <translation>实验室</translation></message>
   <message><source>Live</source>
@@ -29728,10 +29639,6 @@
     <translation>自 %1 起未发现问题。</translation></message>
   <message><source>None so far. An idempotent producer leaves none.</source>
     <translation>目前没有。幂等生产者不会产生重复消息。</translation></message>
-  <message><source>None. Click something on the map to add one there.</source>
-    <translation>无。点击关系图中的对象即可在该处添加。</translation></message>
-  <message><source>None. Take one to come back to this moment later.</source>
-    <translation>无。创建一个快照，以便之后回到此刻。</translation></message>
   <message><source>Other…</source>
     <translation>其他…</translation></message>
   <message><source>Out of date</source>
@@ -29750,6 +29657,8 @@
     <translation>运行混沌测试…</translation></message>
   <message><source>Save as a script</source>
     <translation>保存为脚本</translation></message>
+  <message><source>Saves all data of %1. Its brokers pause for a moment.</source>
+    <translation>保存 %1 的所有数据。其 Broker 会短暂停顿。</translation></message>
   <message><source>See the duplicate</source>
     <translation>查看重复消息</translation></message>
   <message><source>Show</source>
@@ -29762,10 +29671,12 @@
     <translation>显示完整体检</translation></message>
   <message><source>Snapshots</source>
     <translation>快照</translation></message>
-  <message><source>Starts a new local cluster from this snapshot, on ports of its own. %1 does not change.</source>
-    <translation>从此快照启动一个使用独立端口的新本地集群。%1 不会改变。</translation></message>
+  <message><source>Starts a new local cluster from this snapshot of %1.</source>
+    <translation>从 %1 的此快照启动一个新的本地集群。</translation></message>
   <message><source>Tag</source>
     <translation>标签</translation></message>
+  <message><source>Take one to return to this moment later.</source>
+    <translation>创建一个快照，以便之后回到此刻。</translation></message>
   <message><source>Take snapshot</source>
     <translation>创建快照</translation></message>
   <message><source>Takes a snapshot, then drops one answer to a producer.</source>
@@ -29782,8 +29693,6 @@
     <translation>未启用幂等时，重试的消息会被存储两次。</translation></message>
   <message><source>Write the active faults to a .faults file</source>
     <translation>将生效中的故障写入 .faults 文件</translation></message>
-  <message><source>click the map to add a fault</source>
-    <translation>点击图中位置即可添加故障</translation></message>
   <message><source>damaged</source>
     <translation>已损坏</translation></message>
   <message><source>hit</source>
@@ -29813,6 +29722,10 @@
     <translation>所在 Broker</translation></message>
   <message><source>At request number</source>
     <translation>在第几个请求</translation></message>
+  <message><source>Be as slow and as strict as Kafka, so that no client's mistake stays hidden.</source>
+    <translation>与 Kafka 一样慢、一样严格，让客户端的错误都能暴露出来。</translation></message>
+  <message><source>Behave like Kafka</source>
+    <translation>模拟 Kafka 的行为</translation></message>
   <message><source>Between brokers</source>
     <translation>一侧 Broker</translation></message>
   <message><source>Break a disk</source>
@@ -29859,8 +29772,6 @@
     <translation>让协调器保持加载状态</translation></message>
   <message><source>Kill a broker</source>
     <translation>强制终止 Broker</translation></message>
-  <message><source>Like Kafka</source>
-    <translation>模拟 Kafka</translation></message>
   <message><source>Limit a link's speed</source>
     <translation>限制链路速度</translation></message>
   <message><source>Lose a response</source>
@@ -29897,8 +29808,6 @@
     <translation>请求</translation></message>
   <message><source>Restart a broker</source>
     <translation>重启 Broker</translation></message>
-  <message><source>Samsa recovers faster than Apache Kafka, which can hide a client's mistake. With this, it is as slow and as strict as Kafka while the fault lasts.</source>
-    <translation>Samsa 的恢复速度比 Apache Kafka 快，这可能掩盖客户端的错误。启用后，故障期间它会与 Kafka 一样慢、一样严格。</translation></message>
   <message><source>Seed</source>
     <translation>种子</translation></message>
   <message><source>Show the choices</source>
@@ -29939,8 +29848,8 @@
   <name>ui::lab::LabPage</name>
   <message><source>%1 is stopped</source>
     <translation>%1 已停止</translation></message>
-  <message><source>%1 runs Apache Kafka, whose brokers cannot be watched or given faults from the inside. You can still kill and pause them on the overview.</source>
-    <translation>%1 运行的是 Apache Kafka，无法从内部观察其 Broker 或注入故障。仍可在概览中强制终止和暂停它们。</translation></message>
+  <message><source>%1 runs Apache Kafka. You can still kill and pause its brokers on the overview.</source>
+    <translation>%1 运行的是 Apache Kafka。仍可在概览中强制终止和暂停其 Broker。</translation></message>
   <message><source>Add fault</source>
     <translation>添加故障</translation></message>
   <message><source>Break a link, a request, a disk, a broker or a group on purpose</source>
@@ -29949,14 +29858,14 @@
     <translation>无法保存 %1：%2</translation></message>
   <message><source>Fault scripts (*.faults)</source>
     <translation>故障脚本 (*.faults)</translation></message>
-  <message><source>It breaks brokers on purpose and rewinds their data, so it never touches a cluster elsewhere. Start a local cluster and point your application at that.</source>
-    <translation>它会故意破坏 Broker 并回退其数据，因此绝不触碰其他位置的集群。请启动本地集群，并让应用连接到它。</translation></message>
-  <message><source>Its faults and its timeline ended with it. Its data and snapshots are kept.</source>
-    <translation>其故障和时间线已随之结束。数据和快照仍会保留。</translation></message>
+  <message><source>It breaks brokers on purpose. Start a local cluster, and point your application at it.</source>
+    <translation>实验室会故意破坏 Broker。请启动本地集群，并让应用连接到该集群。</translation></message>
+  <message><source>Its data and snapshots are kept.</source>
+    <translation>其数据和快照仍会保留。</translation></message>
   <message><source>Loading from %1</source>
     <translation>正在从 %1 加载</translation></message>
-  <message><source>Plays faults that a correct application survives, with quiet periods between them, until you heal all. The same seed gives the same schedule.</source>
-    <translation>持续注入正确的应用应能承受的故障，其间留有平静期，直到全部修复为止。相同的种子产生相同的安排。</translation></message>
+  <message><source>Plays faults that a correct application survives, until you heal them. The same seed repeats a run.</source>
+    <translation>持续注入正确的应用应能承受的故障，直到您将其修复。使用相同的种子可重现一次运行。</translation></message>
   <message><source>Run chaos</source>
     <translation>运行混沌测试</translation></message>
   <message><source>Samsa keeps trying.</source>
@@ -30096,28 +30005,24 @@
     <translation><numerusform>目前已触发 %Ln 个故障。</numerusform></translation></message>
   <message><source>A script is already running</source>
     <translation>已有脚本在运行</translation></message>
+  <message><source>Behave like Kafka</source>
+    <translation>模拟 Kafka 的行为</translation></message>
   <message><source>Could not open %1: %2.</source>
     <translation>无法打开 %1：%2。</translation></message>
-  <message><source>Edit what fired</source>
-    <translation>编辑已触发的内容</translation></message>
-  <message><source>Fails over as slowly as Kafka, stops on a full disk, and hides nothing from clients. Run chaos turns it on while it plays.</source>
-    <translation>故障转移与 Kafka 一样慢，磁盘写满时停止，且不对客户端隐藏任何情况。“运行混沌测试”期间会自动开启。</translation></message>
+  <message><source>Edit the last run</source>
+    <translation>编辑上次运行</translation></message>
+  <message><source>Failovers are as slow as Kafka's, and a full disk stops a broker. Always on during chaos runs.</source>
+    <translation>故障转移与 Kafka 一样慢，磁盘写满会使 Broker 停止。混沌测试期间始终开启。</translation></message>
   <message><source>Fault scripts</source>
     <translation>故障脚本</translation></message>
   <message><source>Fault scripts (*.faults);;All files (*)</source>
     <translation>故障脚本 (*.faults);;所有文件 (*)</translation></message>
   <message><source>Lab</source>
     <translation>实验室</translation></message>
-  <message><source>Like Kafka</source>
-    <translation>模拟 Kafka</translation></message>
-  <message><source>Loading…</source>
-    <translation>正在加载…</translation></message>
   <message><source>No fault has fired yet.</source>
     <translation>尚未触发任何故障。</translation></message>
   <message><source>No script is running</source>
     <translation>没有正在运行的脚本</translation></message>
-  <message><source>No script is running.</source>
-    <translation>没有正在运行的脚本。</translation></message>
   <message><source>Open a .faults file</source>
     <translation>打开 .faults 文件</translation></message>
   <message><source>Open a script</source>
@@ -30156,18 +30061,18 @@
     <translation>脚本有错误</translation></message>
   <message><source>The script is empty</source>
     <translation>脚本为空</translation></message>
-  <message><source>This is what fired. %1 in the editor brings the previous text back.</source>
-    <translation>以上是已触发的故障。在编辑器中按 %1 可恢复之前的文本。</translation></message>
+  <message><source>This script repeats the last run. %1 brings the previous text back.</source>
+    <translation>此脚本会重现上次运行。按 %1 可恢复之前的文本。</translation></message>
   <message><source>What it does</source>
     <translation>作用</translation></message>
-  <message><source>a new one for each run</source>
-    <translation>每次运行使用新种子</translation></message>
   <message><source>draft</source>
     <translation>草稿</translation></message>
+  <message><source>it is larger than 1 MB</source>
+    <translation>文件大于 1 MB</translation></message>
   <message><source>it is not a file that can be read</source>
     <translation>它不是可读取的文件</translation></message>
-  <message><source>it is not a text of at most 1 MB</source>
-    <translation>它不是 1 MB 以内的文本</translation></message>
+  <message><source>random</source>
+    <translation>随机</translation></message>
 </context>
 <context>
   <name>ui::lab::SegmentsPage</name>
@@ -30225,12 +30130,12 @@
     <translation>此日志段在磁盘上还没有批次。</translation></message>
   <message><source>Topic</source>
     <translation>主题</translation></message>
-  <message><source>all up to %1; Enter shows a batch's messages</source>
-    <translation>截至 %1 的全部批次；按 Enter 显示批次的消息</translation></message>
+  <message><source>all up to %1</source>
+    <translation>截至 %1 的全部批次</translation></message>
   <message><source>damaged</source>
     <translation>已损坏</translation></message>
-  <message><source>more follow; Enter shows a batch's messages</source>
-    <translation>后面还有更多；按 Enter 显示批次的消息</translation></message>
+  <message><source>more follow</source>
+    <translation>后面还有更多</translation></message>
   <message><source>not compressed</source>
     <translation>未压缩</translation></message>
   <message><source>on the disk of broker %1</source>
@@ -30309,8 +30214,6 @@
     <translation>%1，丢弃 %L2 个</translation></message>
   <message><source>%1, fault %2</source>
     <translation>%1，故障 %2</translation></message>
-  <message><source>%1, none dropped</source>
-    <translation>%1，无丢弃</translation></message>
   <message><source>%1, so a request with keys and values is withheld.</source>
     <translation>%1，因此不显示含有键和值的请求。</translation></message>
   <message><source>%L1 ms</source>
@@ -30353,8 +30256,8 @@
     <translation>筛选请求</translation></message>
   <message><source>Go to the first request</source>
     <translation>转到第一次请求</translation></message>
-  <message><source>Include keys and values in the requests from now on</source>
-    <translation>从现在起在请求中包含键和值</translation></message>
+  <message><source>Include keys and values from now on. Passwords and tokens are never captured.</source>
+    <translation>从现在起包含键和值。绝不捕获密码和令牌。</translation></message>
   <message><source>Incomplete</source>
     <translation>不完整</translation></message>
   <message><source>Latency</source>
@@ -30371,8 +30274,6 @@
     <translation>未捕获</translation></message>
   <message><source>Out of date</source>
     <translation>已过时</translation></message>
-  <message><source>Passwords and tokens are never captured</source>
-    <translation>绝不捕获密码和令牌</translation></message>
   <message><source>Pause</source>
     <translation>暂停</translation></message>
   <message><source>Pause or resume the list. Capturing ends 30 s after a pause begins</source>
@@ -30383,8 +30284,6 @@
     <translation>请求</translation></message>
   <message><source>Requests</source>
     <translation>请求</translation></message>
-  <message><source>Requests appear here as clients send them. Samsa's own are left out.</source>
-    <translation>客户端发送的请求会显示在此处，不含 Samsa 自己的请求。</translation></message>
   <message><source>Response</source>
     <translation>响应</translation></message>
   <message><source>Result</source>
@@ -30425,6 +30324,8 @@
     <translation>流量</translation></message>
   <message><source>Which requests</source>
     <translation>请求范围</translation></message>
+  <message><source>Your clients' requests appear here.</source>
+    <translation>您的客户端的请求会显示在这里。</translation></message>
   <message><source>after %1</source>
     <translation>耗时 %1</translation></message>
   <message><source>only the newest are listed</source>
@@ -30506,8 +30407,8 @@
   <name>ui::localcluster::CloseDialog</name>
   <message numerus="yes"><source>%1 and %n more program(s)</source>
     <translation><numerusform>%1 及另外 %n 个程序</numerusform></translation></message>
-  <message><source>Alerts stop when Samsa quits. It can keep watching without its window, and notify you on this desktop.</source>
-    <translation>Samsa 退出后告警即停止。Samsa 可以在没有窗口的情况下继续观察，并在此桌面上通知您。</translation></message>
+  <message><source>Alerts stop when Samsa quits, unless it keeps watching in the background.</source>
+    <translation>Samsa 退出后告警即停止，除非让其在后台继续观察。</translation></message>
   <message><source>Cancel</source>
     <translation>取消</translation></message>
   <message><source>Close the window</source>
@@ -30563,10 +30464,10 @@
     <translation>每行输入一项 NAME=VALUE。</translation></message>
   <message><source>First port</source>
     <translation>起始端口</translation></message>
-  <message><source>For Avro, Protobuf and JSON Schema. It has a Confluent-compatible API and stores its schemas in the cluster.</source>
-    <translation>用于 Avro、Protobuf 和 JSON Schema。其 API 与 Confluent 兼容，Schema 存储在集群中。</translation></message>
-  <message><source>For containers, virtual machines and other machines. On each line, enter an address of this machine, a space, and the host name that clients connect to. A line with only 127.0.0.1 lets in the other users of this machine.</source>
-    <translation>供容器、虚拟机和其他机器使用。每行输入本机的一个地址、一个空格，以及客户端连接所用的主机名。若某行只有 127.0.0.1，则允许本机的其他用户连接。</translation></message>
+  <message><source>For Avro, Protobuf and JSON Schema, with Confluent's API.</source>
+    <translation>用于 Avro、Protobuf 和 JSON Schema，兼容 Confluent 的 API。</translation></message>
+  <message><source>For containers and other machines. Each line has an address of this machine and the host name that clients use. 127.0.0.1 alone admits this machine's other users.</source>
+    <translation>供容器和其他机器使用。每行包含本机的一个地址和客户端所用的主机名。只写 127.0.0.1 则允许本机的其他用户连接。</translation></message>
   <message><source>Kafka directory</source>
     <translation>Kafka 目录</translation></message>
   <message><source>Keep running when Samsa is closed</source>
@@ -30601,12 +30502,12 @@
     <translation>正在启动…</translation></message>
   <message><source>Starts real brokers on this computer, one process each.</source>
     <translation>在本机启动真实的 Broker，每个占一个进程。</translation></message>
-  <message><source>The cluster gets its own CA, a certificate and the users admin and alice. This window logs in as admin automatically.</source>
-    <translation>集群会获得自己的 CA、证书以及用户 admin 和 alice。此窗口自动以 admin 登录。</translation></message>
+  <message><source>The cluster gets its own CA, and the users admin and alice. Samsa logs in as admin.</source>
+    <translation>集群会获得自己的 CA 以及用户 admin 和 alice。Samsa 以 admin 登录。</translation></message>
   <message><source>The folder with libs/. Empty: Samsa's own brokers.</source>
     <translation>含 libs/ 的文件夹。留空则使用 Samsa 自带的 Broker。</translation></message>
-  <message><source>The other brokers use the next ports. The cluster keeps its ports unless you move it.</source>
-    <translation>其他 Broker 依次使用后续端口。除非您更改，集群的端口保持不变。</translation></message>
+  <message><source>The other brokers use the next ports.</source>
+    <translation>其他 Broker 依次使用后续端口。</translation></message>
   <message><source>Use 1 to 64 letters, digits, “.”, “_” and “-”. Do not start with “.” or “-”.</source>
     <translation>请使用 1 到 64 个字母、数字、“.”、“_”和“-”，且不要以“.”或“-”开头。</translation></message>
   <message><source>automatic</source>
@@ -30645,10 +30546,10 @@
   <name>ui::maintenance::BrokersPage</name>
   <message><source>%1 left to copy</source>
     <translation>还需复制 %1</translation></message>
-  <message><source>%1 of %2 up</source>
-    <translation>%1/%2 在线</translation></message>
   <message><source>%1 to go</source>
     <translation>剩余 %1</translation></message>
+  <message><source>%L1 unavailable</source>
+    <translation>%L1 个不可用</translation></message>
   <message numerus="yes"><source>%Ln leader(s) not preferred</source>
     <translation><numerusform>%Ln 个 Leader 非首选</numerusform></translation></message>
   <message numerus="yes"><source>%Ln partition(s) moving</source>
@@ -30766,8 +30667,6 @@
 </context>
 <context>
   <name>ui::maintenance::QuotasPage</name>
-  <message numerus="yes"><source>%Ln quota(s)</source>
-    <translation><numerusform>%Ln 个配额</numerusform></translation></message>
   <message><source>Access</source>
     <translation>访问控制</translation></message>
   <message><source>Add quota</source>
@@ -30807,10 +30706,6 @@
 </context>
 <context>
   <name>ui::maintenance::TransactionsPage</name>
-  <message><source>%L1 hanging</source>
-    <translation>%L1 个悬挂</translation></message>
-  <message><source>%L1 open</source>
-    <translation>%L1 个未结束</translation></message>
   <message><source>Abort transaction</source>
     <translation>中止事务</translation></message>
   <message><source>Discard its messages, so that read_committed consumers can continue</source>
@@ -30821,12 +30716,8 @@
     <translation>隐藏其生产者</translation></message>
   <message><source>ID or topic</source>
     <translation>ID 或主题</translation></message>
-  <message><source>No coordinator will end them. Abort them to unblock consumers.</source>
-    <translation>不会有协调器来结束这些事务。中止它们才能解除消费者的阻塞。</translation></message>
   <message><source>No idempotent or transactional producer has written recently.</source>
     <translation>最近没有幂等或事务性生产者写入。</translation></message>
-  <message><source>No transaction is open.</source>
-    <translation>没有未结束的事务。</translation></message>
   <message><source>None found, but the list is incomplete.</source>
     <translation>未找到，但列表不完整。</translation></message>
   <message><source>Nothing matches the filter.</source>
@@ -30841,14 +30732,10 @@
     <translation>请只选择一个事务</translation></message>
   <message><source>Show its producers</source>
     <translation>显示其生产者</translation></message>
+  <message><source>Summary</source>
+    <translation>摘要</translation></message>
   <message><source>Transactions</source>
     <translation>事务</translation></message>
-  <message><source>idempotent and transactional ones, until their IDs expire</source>
-    <translation>幂等和事务性生产者，直到其 ID 过期</translation></message>
-  <message><source>incomplete</source>
-    <translation>不完整</translation></message>
-  <message><source>read_committed consumers wait for them</source>
-    <translation>read_committed 消费者会等待这些事务</translation></message>
 </context>
 <context>
   <name>ui::manual::ContentsList</name>
@@ -31196,6 +31083,8 @@
     <translation>仅当搜索的文本是有效条件时可用</translation></message>
   <message><source>Only after a search that missed some pasted IDs</source>
     <translation>仅在搜索未找到部分已粘贴的 ID 时可用</translation></message>
+  <message><source>Only the first %1 matches are listed and sorted. Narrow the search to see the others.</source>
+    <translation>只列出前 %1 个匹配项并对其排序。缩小搜索范围可查看其余内容。</translation></message>
   <message><source>Only when a search has reached remote storage</source>
     <translation>仅当搜索到达远程存储时可用</translation></message>
   <message><source>Read</source>
@@ -31216,8 +31105,6 @@
     <translation>正在搜索 %1</translation></message>
   <message><source>Show in which topics each pasted ID appears</source>
     <translation>显示每个已粘贴的 ID 出现在哪些主题中</translation></message>
-  <message><source>Showing %1.</source>
-    <translation>正在显示 %1。</translation></message>
   <message><source>Skip</source>
     <translation>跳过</translation></message>
   <message><source>Skip the messages that tiered storage has moved off the brokers</source>
@@ -31230,8 +31117,6 @@
     <translation>停止搜索</translation></message>
   <message><source>Stop the search. You can continue it later.</source>
     <translation>停止搜索。之后可以继续。</translation></message>
-  <message><source>The list has only the first %1 matches that were found, and only those are sorted. Narrow the search to see the others.</source>
-    <translation>列表只包含最先找到的 %1 个匹配项，且仅对它们排序。缩小搜索范围可查看其余内容。</translation></message>
   <message><source>The list is sorted when the search ends.</source>
     <translation>搜索结束后对列表排序。</translation></message>
   <message><source>The search failed</source>
@@ -31312,8 +31197,6 @@
     <translation>%1（已脱敏）</translation></message>
   <message><source>%1 has no messages within these limits: %2.</source>
     <translation>%1 在以下范围内没有消息：%2。</translation></message>
-  <message><source>%1 has no messages. Turn on Live to see new ones as they arrive.</source>
-    <translation>%1 没有消息。打开“实时”即可看到新到达的消息。</translation></message>
   <message><source>%1 has too many messages to sort by %2. Search it or set a time range first.</source>
     <translation>%1 的消息过多，无法按 %2 排序。请先搜索或设置时间范围。</translation></message>
   <message><source>%1 is no longer visible</source>
@@ -31324,8 +31207,6 @@
     <translation>%1 条新消息</translation></message>
   <message><source>%1 no longer exists</source>
     <translation>%1 已不存在</translation></message>
-  <message><source>%1, but some timestamps are out of order</source>
-    <translation>%1，但部分时间戳是乱序的</translation></message>
   <message><source>%L1 partitions could not be read, such as partition %2: %3</source>
     <translation>有 %L1 个分区无法读取，例如分区 %2：%3</translation></message>
   <message numerus="yes"><source>%Ln loaded message(s)</source>
@@ -31440,6 +31321,8 @@
     <translation>较晚写入的消息位于更下方。</translation></message>
   <message><source>Messages that were written late are further up.</source>
     <translation>延迟写入的消息位于更上方。</translation></message>
+  <message><source>New messages will appear here.</source>
+    <translation>新消息会显示在这里。</translation></message>
   <message><source>Newest message</source>
     <translation>最新消息</translation></message>
   <message><source>No committed messages yet</source>
@@ -31538,10 +31421,10 @@
     <translation>并排显示两条所选消息，或将此消息与接下来在任意主题或集群中选择的消息比较</translation></message>
   <message><source>Show why these messages failed, repair them and send them again</source>
     <translation>查看这些消息失败的原因，修复后重新发送</translation></message>
-  <message><source>Showing %1.</source>
-    <translation>正在显示 %1。</translation></message>
   <message><source>Some of the selected messages are no longer loaded. Select them again.</source>
     <translation>部分所选消息已不在加载范围内。请重新选择。</translation></message>
+  <message><source>Some timestamps are out of order.</source>
+    <translation>部分时间戳是乱序的。</translation></message>
   <message><source>Sort by…</source>
     <translation>排序依据…</translation></message>
   <message><source>Sort the list by a column. Choose it again to reverse the order.</source>
@@ -31643,8 +31526,6 @@
     <translation>数据概况不完整：%1。</translation></message>
   <message><source>This topic has masking rules, so type the value into the query of Messages.</source>
     <translation>该主题有脱敏规则，请在“消息”的查询中输入该值。</translation></message>
-  <message><source>sample</source>
-    <translation>样本</translation></message>
 </context>
 <context>
   <name>ui::messages::SearchHistogram</name>
@@ -31792,6 +31673,8 @@
     <translation>MirrorMaker 尚未写入检查点。</translation></message>
   <message><source>Mirrors</source>
     <translation>镜像</translation></message>
+  <message><source>Mirrors appear here when MirrorMaker copies to this cluster.</source>
+    <translation>MirrorMaker 向此集群复制时，镜像会显示在这里。</translation></message>
   <message><source>More topics</source>
     <translation>更多主题</translation></message>
   <message><source>No copied topic was found.</source>
@@ -31800,6 +31683,8 @@
     <translation>未找到镜像</translation></message>
   <message><source>Nothing matches the filter.</source>
     <translation>没有符合筛选条件的内容。</translation></message>
+  <message><source>One may exist unseen, because %1.</source>
+    <translation>仍可能存在镜像。原因：%1。</translation></message>
   <message><source>Other cluster</source>
     <translation>另一个集群</translation></message>
   <message><source>Rewind later offsets that the group has here</source>
@@ -31812,16 +31697,14 @@
     <translation>源集群</translation></message>
   <message><source>The connection to the flow's other cluster</source>
     <translation>到该复制流另一端集群的连接</translation></message>
-  <message><source>The group continues on %1 where it stopped on %2. In doubt, it reads messages again.</source>
-    <translation>该组将在 %1 上从它在 %2 上停止的位置继续。无法确定时，会重复读取消息。</translation></message>
+  <message><source>The group continues on %1 where it stopped on %2. It may read some messages twice.</source>
+    <translation>该组将在 %1 上从其在 %2 上停止的位置继续。部分消息可能会被重复读取。</translation></message>
   <message><source>The source shows no topics.</source>
     <translation>源集群没有可见的主题。</translation></message>
-  <message><source>There may be one, because %1.</source>
-    <translation>仍可能存在镜像，原因：%1。</translation></message>
   <message><source>Topics</source>
     <translation>主题</translation></message>
-  <message><source>When MirrorMaker copies to this cluster, its delay and the checkpoints of its groups appear here.</source>
-    <translation>MirrorMaker 向此集群复制时，其延迟和各组的检查点会显示在此处。</translation></message>
+  <message><source>all are on the target</source>
+    <translation>目标上均已存在</translation></message>
   <message><source>asking %1…</source>
     <translation>正在查询 %1…</translation></message>
   <message><source>choose the connection to %1 to find missing topics</source>
@@ -31832,16 +31715,12 @@
     <translation>不完整：%1</translation></message>
   <message><source>missing topics are unknown: %1</source>
     <translation>无法确定缺少哪些主题：%1</translation></message>
-  <message><source>none is missing on the target</source>
-    <translation>目标上没有缺失</translation></message>
   <message><source>not chosen</source>
     <translation>未选择</translation></message>
   <message><source>optional: topics without a checkpoint</source>
     <translation>可选：没有检查点的主题</translation></message>
   <message><source>the flow no longer exists</source>
     <translation>该复制流已不存在</translation></message>
-  <message><source>where each group can continue on the target</source>
-    <translation>各组可在目标上继续消费的位置</translation></message>
 </context>
 <context>
   <name>ui::overview::AttentionCard</name>
@@ -32104,8 +31983,8 @@
 </context>
 <context>
   <name>ui::overview::HappenedCard</name>
-  <message><source>Before that, the group had another problem from %1 on.</source>
-    <translation>在此之前，该组自 %1 起存在另一个问题。</translation></message>
+  <message><source>It followed another problem, which began at %1.</source>
+    <translation>此前还有另一个问题，始于 %1。</translation></message>
   <message><source>No earlier problems.</source>
     <translation>此前没有问题。</translation></message>
   <message><source>Show %1 more</source>
@@ -32432,12 +32311,16 @@
     <translation>脱敏</translation></message>
   <message><source>Masking: %1</source>
     <translation>脱敏：%1</translation></message>
-  <message><source>Messages</source>
-    <translation>消息</translation></message>
+  <message><source>Options</source>
+    <translation>选项</translation></message>
   <message><source>Partitioner</source>
     <translation>分区器</translation></message>
+  <message><source>Preview</source>
+    <translation>预览</translation></message>
   <message><source>Schemas</source>
     <translation>Schema</translation></message>
+  <message><source>Schemas, partitioner and masking</source>
+    <translation>Schema、分区器和脱敏</translation></message>
   <message><source>Send again</source>
     <translation>重新发送</translation></message>
   <message><source>Send again from %1</source>
@@ -32497,8 +32380,8 @@
     <translation>正在读取 %1 的脱敏规则…</translation></message>
   <message><source>Start</source>
     <translation>启动</translation></message>
-  <message><source>This copy had a condition or a selection of messages, which was not saved. Enter a condition, or select the messages again.</source>
-    <translation>此次复制的条件或所选消息未被保存。请输入条件，或重新选择消息。</translation></message>
+  <message><source>This copy had a condition or a selection that was not saved.</source>
+    <translation>此次复制的条件或所选消息未被保存。</translation></message>
   <message><source>This selection is no longer available. Select the messages again.</source>
     <translation>此选择已不可用。请重新选择消息。</translation></message>
   <message><source>To leave out duplicates, name one field, such as value.orderId, key or headers.id.</source>
@@ -32537,6 +32420,8 @@
     <translation>选择…</translation></message>
   <message><source>Detect the format</source>
     <translation>自动检测格式</translation></message>
+  <message><source>Encoding</source>
+    <translation>编码</translation></message>
   <message><source>Enter the target topic.</source>
     <translation>请输入目标主题。</translation></message>
   <message><source>File</source>
@@ -32589,6 +32474,8 @@
     <translation>Schema</translation></message>
   <message><source>Target</source>
     <translation>目标</translation></message>
+  <message><source>The encoding of a file that has no byte order mark</source>
+    <translation>不带字节顺序标记（BOM）的文件所用的编码</translation></message>
   <message><source>This cluster has no schema registry, so nothing can be encoded.</source>
     <translation>此集群没有 Schema Registry，因此无法编码。</translation></message>
   <message><source>Value message type</source>
@@ -32655,18 +32542,14 @@
     <translation>失败：%1</translation></message>
   <message><source>Key %1</source>
     <translation>键 %1</translation></message>
-  <message><source>No key</source>
-    <translation>无键</translation></message>
+  <message><source>No key (partition %1, offset %2)</source>
+    <translation>无键（分区 %1，偏移量 %2）</translation></message>
   <message><source>Reading…</source>
     <translation>正在读取…</translation></message>
-  <message><source>The first of these offsets hold no committed message.</source>
-    <translation>这些偏移量的开头部分没有已提交的消息。</translation></message>
-  <message><source>These are the first %1.</source>
-    <translation>以上是前 %1 条。</translation></message>
+  <message><source>The first offsets hold no committed message.</source>
+    <translation>开头的偏移量处没有已提交的消息。</translation></message>
   <message><source>Value of the message</source>
     <translation>消息的值</translation></message>
-  <message><source>partition %1, offset %2</source>
-    <translation>分区 %1，偏移量 %2</translation></message>
 </context>
 <context>
   <name>ui::replay::ReplayPage</name>
@@ -32696,8 +32579,6 @@
     <translation>导入 %1</translation></message>
   <message><source>It is running</source>
     <translation>正在运行</translation></message>
-  <message><source>It keeps running if you close this tab.</source>
-    <translation>关闭此标签页后仍会继续运行。</translation></message>
   <message><source>Last run</source>
     <translation>上次运行</translation></message>
   <message><source>Make the plan again, with the messages that have arrived since</source>
@@ -32712,10 +32593,6 @@
     <translation>暂停</translation></message>
   <message><source>Pause after the current batch. Press again to continue.</source>
     <translation>在当前批次后暂停。再按一次可继续。</translation></message>
-  <message><source>Plan is up to date.</source>
-    <translation>计划已是最新。</translation></message>
-  <message><source>Plan is up to date. Nothing has been written yet.</source>
-    <translation>计划已是最新。尚未写入任何内容。</translation></message>
   <message><source>Plan without transactions. No message is lost, but after a crash some may arrive twice.</source>
     <translation>不使用事务制定计划。不会丢失消息，但崩溃后部分消息可能重复送达。</translation></message>
   <message><source>Progress</source>
@@ -32742,6 +32619,8 @@
     <translation>仅发送每个主题最前面的消息。之后发送其余消息时不会重复发送它们。</translation></message>
   <message><source>Send without transactions</source>
     <translation>不使用事务发送</translation></message>
+  <message><source>Sending continues if you close this tab.</source>
+    <translation>关闭此标签页后仍会继续发送。</translation></message>
   <message><source>Sending has already started</source>
     <translation>发送已经开始</translation></message>
   <message><source>Show as a command</source>
@@ -32766,51 +32645,33 @@
     <translation>这些消息已发送</translation></message>
   <message><source>Try %1 first</source>
     <translation>先试发 %1 条</translation></message>
-  <message><source>Updating the plan…</source>
-    <translation>正在更新计划…</translation></message>
   <message><source>Without transactions</source>
     <translation>不使用事务</translation></message>
-  <message><source>is being applied</source>
-    <translation>正在应用</translation></message>
-  <message><source>outdated, updating…</source>
-    <translation>已过时，正在更新…</translation></message>
+  <message><source>sending…</source>
+    <translation>正在发送…</translation></message>
   <message><source>up to %1</source>
     <translation>最多 %1</translation></message>
+  <message><source>updating…</source>
+    <translation>正在更新…</translation></message>
 </context>
 <context>
   <name>ui::replay::SchemasSection</name>
-  <message><source>Already on the target</source>
-    <translation>目标上已存在</translation></message>
-  <message><source>GUID</source>
-    <translation>GUID</translation></message>
+  <message><source>Already registered</source>
+    <translation>已注册</translation></message>
   <message><source>Keep conflicting schema IDs</source>
     <translation>保留冲突的 Schema ID</translation></message>
+  <message><source>New, as version %1</source>
+    <translation>新注册为版本 %1</translation></message>
+  <message><source>On the target</source>
+    <translation>目标集群</translation></message>
   <message><source>Register missing schemas and rewrite the IDs</source>
     <translation>注册缺少的 Schema 并改写 ID</translation></message>
-  <message><source>Sampled</source>
-    <translation>抽样</translation></message>
   <message><source>Schemas to copy</source>
     <translation>要复制的 Schema</translation></message>
-  <message><source>Source ID</source>
-    <translation>源 ID</translation></message>
-  <message><source>Source subject</source>
-    <translation>源 Subject</translation></message>
-  <message><source>Target ID</source>
-    <translation>目标 ID</translation></message>
-  <message><source>The sampled messages name no schemas.</source>
-    <translation>抽样的消息未指明任何 Schema。</translation></message>
+  <message><source>Subject</source>
+    <translation>Subject</translation></message>
   <message><source>Version</source>
     <translation>版本</translation></message>
-  <message><source>What happens</source>
-    <translation>处理方式</translation></message>
-  <message><source>Will be registered as version %1</source>
-    <translation>将注册为版本 %1</translation></message>
-  <message><source>earlier</source>
-    <translation>较早版本</translation></message>
-  <message><source>new</source>
-    <translation>新</translation></message>
-  <message><source>reference</source>
-    <translation>引用</translation></message>
   <message><source>unknown</source>
     <translation>未知</translation></message>
 </context>
@@ -32870,8 +32731,8 @@
     <translation>请先选择一个风险项</translation></message>
   <message><source>Findings to show</source>
     <translation>要显示的风险项</translation></message>
-  <message><source>Fix the chosen finding. You see the plan first.</source>
-    <translation>修复所选风险项。会先显示计划。</translation></message>
+  <message><source>Fix the chosen finding</source>
+    <translation>修复所选风险项</translation></message>
   <message><source>Fix…</source>
     <translation>修复…</translation></message>
   <message><source>Open</source><comment>Findings that are not accepted</comment>
@@ -32922,18 +32783,12 @@
     <translation>变更</translation></message>
   <message><source>Changes</source>
     <translation>变更</translation></message>
-  <message><source>Consumers</source>
-    <translation>消费者</translation></message>
   <message><source>Field</source>
     <translation>字段</translation></message>
   <message><source>No field changed.</source>
     <translation>没有字段变更。</translation></message>
   <message><source>Readers on v%1</source>
     <translation>v%1 的读取方</translation></message>
-  <message><source>The registry checks this direction, because the subject is backward compatible.</source>
-    <translation>此 Subject 采用向后兼容，Registry 会检查此方向。</translation></message>
-  <message><source>The registry checks this direction, because the subject is forward compatible.</source>
-    <translation>此 Subject 采用向前兼容，Registry 会检查此方向。</translation></message>
   <message><source>The registry does not check this direction.</source>
     <translation>Registry 不检查此方向。</translation></message>
   <message numerus="yes"><source>This change may break %n consumer group(s).</source>
@@ -32986,8 +32841,6 @@
     <translation>源码</translation></message>
   <message><source>Table</source>
     <translation>表格</translation></message>
-  <message><source>The values are made up.</source>
-    <translation>这些值是虚构的。</translation></message>
   <message><source>This schema has no fields.</source>
     <translation>此 Schema 没有字段。</translation></message>
   <message><source>Type</source>
@@ -33042,8 +32895,6 @@
     <translation>%1 大于 1 MB，对 Registry 来说过大。</translation></message>
   <message><source>Add</source>
     <translation>添加</translation></message>
-  <message><source>Add a field or edit the schema. This card then shows what the change does to readers, and which consumer groups it may break.</source>
-    <translation>添加字段或编辑 Schema 后，此卡片会显示变更对读取方的影响，以及可能导致哪些消费者组出错。</translation></message>
   <message><source>Adds an optional field to the schema below</source>
     <translation>向下方的 Schema 添加可选字段</translation></message>
   <message><source>Cancel</source>
@@ -33054,6 +32905,8 @@
     <translation>放弃</translation></message>
   <message><source>Discard this schema?</source>
     <translation>放弃此 Schema？</translation></message>
+  <message><source>Edit the schema to see what the change does to readers.</source>
+    <translation>编辑 Schema，即可查看变更对读取方的影响。</translation></message>
   <message><source>Enter a subject.</source>
     <translation>请输入 Subject。</translation></message>
   <message><source>Enter or open a schema.</source>
@@ -33086,8 +32939,8 @@
     <translation>打开文件…</translation></message>
   <message><source>Open a schema</source>
     <translation>打开 Schema</translation></message>
-  <message><source>Optional. Type name, subject and version, as in: %1</source>
-    <translation>可选。类型名、Subject 和版本，例如：%1</translation></message>
+  <message><source>Optional, such as %1</source>
+    <translation>可选，例如 %1</translation></message>
   <message><source>References</source>
     <translation>引用</translation></message>
   <message><source>Samsa cannot tell which readers this breaks, because it cannot parse version %1: %2</source>
@@ -33102,8 +32955,6 @@
     <translation>显示计划</translation></message>
   <message><source>Subject</source>
     <translation>Subject</translation></message>
-  <message><source>The registry checks the schema as you type. Nothing is registered yet.</source>
-    <translation>Registry 会随输入检查 Schema。目前尚未注册任何内容。</translation></message>
   <message><source>The registry would accept it.</source>
     <translation>Registry 会接受此 Schema。</translation></message>
   <message><source>The registry would refuse it: %1</source>
@@ -33119,8 +32970,6 @@
     <translation><numerusform>%n 个 Subject</numerusform></translation></message>
   <message><source>Add or change a field, and see which consumers that would break</source>
     <translation>添加或更改字段，并查看会导致哪些消费者出错</translation></message>
-  <message><source>All names were searched, but fields only in the %1 of %2 subjects that are loaded.</source>
-    <translation>已搜索所有名称；字段仅搜索了已加载的 %1 个 Subject（共 %2 个）。</translation></message>
   <message><source>Cancel</source>
     <translation>取消</translation></message>
   <message><source>Check its address in the connection, and that it is running.</source>
@@ -33145,8 +32994,10 @@
     <translation>永久删除…</translation></message>
   <message><source>Delete…</source>
     <translation>删除…</translation></message>
-  <message><source>Enter the registry's address in the connection settings to see its schemas here.</source>
-    <translation>在连接配置中输入 Registry 的地址，即可在此查看其 Schema。</translation></message>
+  <message><source>Enter its address in the connection.</source>
+    <translation>请在连接中输入其地址。</translation></message>
+  <message><source>Fields were searched in only %1 of %2 subjects.</source>
+    <translation>仅搜索了 %1 个 Subject（共 %2 个）中的字段。</translation></message>
   <message><source>Filter the list</source>
     <translation>筛选列表</translation></message>
   <message><source>For %1.</source>
@@ -33157,6 +33008,8 @@
     <translation>用于没有单独设置级别的 Subject</translation></message>
   <message><source>It is already deleted</source>
     <translation>已经删除</translation></message>
+  <message><source>It stores your producers' Avro, Protobuf and JSON schemas.</source>
+    <translation>Schema Registry 用于存储生产者的 Avro、Protobuf 和 JSON Schema。</translation></message>
   <message><source>Level</source>
     <translation>级别</translation></message>
   <message><source>List subjects that were deleted and can be restored</source>
@@ -33181,8 +33034,8 @@
     <translation>旧消息仍可读取，Schema 也可以恢复</translation></message>
   <message><source>Open its topic</source>
     <translation>打开其主题</translation></message>
-  <message><source>Producers register a schema with their first message. You can also register one here.</source>
-    <translation>生产者会在发送第一条消息时注册 Schema。也可以在此处注册。</translation></message>
+  <message><source>Producers register a schema with their first message.</source>
+    <translation>生产者会在发送第一条消息时注册 Schema。</translation></message>
   <message><source>Refresh</source>
     <translation>刷新</translation></message>
   <message><source>Register the first schema of a subject</source>
@@ -33207,8 +33060,6 @@
     <translation>显示用此 Schema 写入的消息</translation></message>
   <message><source>Show the plan</source>
     <translation>显示计划</translation></message>
-  <message><source>Start one for this cluster to store your producers' Avro, Protobuf and JSON schemas.</source>
-    <translation>为此集群启动一个，用于存储生产者的 Avro、Protobuf 和 JSON Schema。</translation></message>
   <message><source>The registry has not said whether an earlier version has this ID.</source>
     <translation>Registry 未说明是否有较早的版本使用此 ID。</translation></message>
   <message><source>The schema has not been loaded</source>
@@ -33257,26 +33108,24 @@
 </context>
 <context>
   <name>ui::schemas::SubjectUse</name>
-  <message><source>Consumer groups of %1: %2.</source>
-    <translation>%1 的消费者组：%2。</translation></message>
-  <message><source>No consumer group reads %1. Samsa cannot see consumers without a group.</source>
-    <translation>没有消费者组读取 %1。Samsa 看不到不属于任何组的消费者。</translation></message>
+  <message><source>No consumer group reads %1.</source>
+    <translation>没有消费者组读取 %1。</translation></message>
+  <message><source>No topic was found that uses this subject.</source>
+    <translation>未找到使用此 Subject 的主题。</translation></message>
+  <message><source>Samsa cannot see consumers without a group.</source>
+    <translation>Samsa 看不到不属于任何组的消费者。</translation></message>
   <message><source>Samsa cannot see which version a group's code uses.</source>
     <translation>Samsa 看不到各组的代码使用哪个版本。</translation></message>
   <message><source>Samsa cannot tell which consumer groups read %1.</source>
     <translation>Samsa 无法判断哪些消费者组读取 %1。</translation></message>
-  <message><source>Samsa found no topic that uses this subject, so it cannot name its consumers.</source>
-    <translation>Samsa 未找到使用此 Subject 的主题，因此无法列出其消费者。</translation></message>
   <message><source>Samsa has not seen all consumer groups, so there may be others.</source>
     <translation>Samsa 未能获取全部消费者组，因此可能还有其他组。</translation></message>
-  <message><source>Those that move to version %1 are at risk with older messages.</source>
-    <translation>升级到版本 %1 的组在读取旧消息时有风险。</translation></message>
-  <message><source>Those that use version %1 are at risk once producers switch.</source>
-    <translation>生产者切换后，使用版本 %1 的组会有风险。</translation></message>
-  <message><source>Those that use version %1 keep working.</source>
-    <translation>使用版本 %1 的组可继续正常工作。</translation></message>
-  <message><source>Update those that use version %1 before producers switch.</source>
-    <translation>请在生产者切换之前，升级使用版本 %1 的组。</translation></message>
+  <message><source>Update %1 from version %2 before producers switch.</source>
+    <translation>请在生产者切换之前，将 %1 从版本 %2 升级。</translation></message>
+  <message><source>With either version, some messages are a risk for %1.</source>
+    <translation>无论使用哪个版本，都有部分消息会给 %1 带来风险。</translation></message>
+  <message><source>With version %2, older messages are a risk for %1.</source>
+    <translation>使用版本 %2 时，旧消息会给 %1 带来风险。</translation></message>
 </context>
 <context>
   <name>ui::schemas::SubjectView</name>
@@ -33305,18 +33154,18 @@
     <translation>无法读取其消息：%1</translation></message>
   <message><source>Its messages were not read.</source>
     <translation>未读取其消息。</translation></message>
+  <message><source>Kafka has not listed its topics yet.</source>
+    <translation>Kafka 尚未列出其主题。</translation></message>
   <message><source>Name</source>
     <translation>名称</translation></message>
-  <message><source>No use found. Samsa looks for a topic with the subject's name, and for schemas that refer to it.</source>
-    <translation>未发现使用方。Samsa 会查找与 Subject 名称对应的主题，以及引用它的 Schema。</translation></message>
+  <message><source>No topic has its name, and no schema refers to it.</source>
+    <translation>没有与此 Subject 名称对应的主题，也没有 Schema 引用此 Subject。</translation></message>
   <message><source>Not found</source>
     <translation>未找到</translation></message>
   <message><source>Reading its latest messages…</source>
     <translation>正在读取其最新消息…</translation></message>
   <message><source>Reads %1</source>
     <translation>读取 %1</translation></message>
-  <message><source>The cluster's topics are not known, because Kafka has not answered.</source>
-    <translation>Kafka 尚未响应，因此不清楚集群有哪些主题。</translation></message>
   <message><source>Through another schema</source>
     <translation>通过其他 Schema</translation></message>
   <message><source>Use</source>
@@ -33441,18 +33290,18 @@
     <translation>根据键检测</translation></message>
   <message><source>Detected %1</source>
     <translation>检测到 %1</translation></message>
-  <message><source>It is detected for each topic separately.</source>
-    <translation>每个主题单独检测。</translation></message>
   <message><source>Keep partitions</source>
     <translation>保持原分区</translation></message>
   <message><source>Messages per second</source>
     <translation>每秒消息数</translation></message>
   <message><source>No rate limit</source>
     <translation>不限速</translation></message>
+  <message><source>Not detected</source>
+    <translation>未检测到</translation></message>
   <message><source>Partitioner</source>
     <translation>分区器</translation></message>
-  <message><source>The maximum number of messages to send per second. You can change it while they are being sent.</source>
-    <translation>每秒最多发送的消息数。发送过程中也可以更改。</translation></message>
+  <message><source>You can change the limit while messages are being sent.</source>
+    <translation>发送过程中也可以更改此上限。</translation></message>
 </context>
 <context>
   <name>ui::sending::PlanCard</name>
@@ -33460,10 +33309,6 @@
     <translation>计划</translation></message>
   <message><source>Result</source>
     <translation>结果</translation></message>
-  <message><source>updates as groups read</source>
-    <translation>随各组的读取而更新</translation></message>
-  <message><source>updates as you type</source>
-    <translation>随输入更新</translation></message>
 </context>
 <context>
   <name>ui::sending::TargetTopicField</name>
@@ -33482,14 +33327,6 @@
 </context>
 <context>
   <name>ui::settings::SettingsPage</name>
-  <message numerus="yes"><source>%n read-only</source>
-    <translation><numerusform>%n 项只读</numerusform></translation></message>
-  <message numerus="yes"><source>%n set here</source>
-    <translation><numerusform>%n 项在此设置</numerusform></translation></message>
-  <message numerus="yes"><source>%n setting(s)</source>
-    <translation><numerusform>%n 项配置</numerusform></translation></message>
-  <message numerus="yes"><source>%n setting(s) with different values per broker. Choose a broker to see them.</source>
-    <translation><numerusform>%n 项配置在各 Broker 上的值不同。选择一个 Broker 以查看。</numerusform></translation></message>
   <message numerus="yes"><source>%n unapplied change(s)</source>
     <translation><numerusform>%n 项更改未应用</numerusform></translation></message>
   <message><source>All brokers</source>
@@ -33506,6 +33343,8 @@
     <translation>Broker 配置</translation></message>
   <message><source>Brokers</source>
     <translation>Broker</translation></message>
+  <message><source>Choose a broker to see the values that differ.</source>
+    <translation>选择一个 Broker 以查看不一致的值。</translation></message>
   <message><source>Discard</source>
     <translation>放弃</translation></message>
   <message><source>Editable only</source>
@@ -33526,12 +33365,8 @@
     <translation>配置</translation></message>
   <message><source>The cluster is not connected</source>
     <translation>集群未连接</translation></message>
-  <message><source>These values apply to every broker that has none of its own.</source>
-    <translation>这些值适用于所有没有单独设值的 Broker。</translation></message>
   <message><source>Undo all edits on this page</source>
     <translation>撤销此页面上的所有编辑</translation></message>
-  <message><source>Values set on this broker override the values for all brokers.</source>
-    <translation>在此 Broker 上设置的值会覆盖针对所有 Broker 的值。</translation></message>
   <message><source>no broker is up</source>
     <translation>没有在线的 Broker</translation></message>
   <message><source>settings of all brokers</source>
@@ -34117,16 +33952,14 @@
   <name>ui::sql::SqlPage</name>
   <message><source>%1 messages read, at most %2 left</source>
     <translation>已读取 %1 条消息，最多还剩 %2 条</translation></message>
-  <message><source>Ask your topics with SQL</source>
-    <translation>用 SQL 查询主题</translation></message>
+  <message><source>All rows must be messages of one topic. If the query reads several, select the column topic too.</source>
+    <translation>所有行都必须是同一主题的消息。如果查询读取多个主题，请同时选择 topic 列。</translation></message>
   <message><source>Chart</source>
     <translation>图表</translation></message>
   <message><source>Draw the numbers of the rows as bars</source>
     <translation>将各行的数字绘制为条形图</translation></message>
-  <message><source>Each row must be a message of the same topic. If the query reads several, it needs the column topic.</source>
-    <translation>每一行都必须是同一主题的消息。如果查询读取多个主题，则需要 topic 列。</translation></message>
-  <message><source>Each topic is a table with partition, offset, timestamp, key, value, headers and its top-level fields. latest('topic') has the newest value of each key. Press %1 to run.</source>
-    <translation>每个主题是一张表，包含 partition、offset、timestamp、key、value、headers 及其顶层字段。latest('topic') 包含每个键的最新值。按 %1 运行。</translation></message>
+  <message><source>Each topic is a table. Press %1 to run.</source>
+    <translation>每个主题都是一张表。按 %1 运行。</translation></message>
   <message><source>End the running query</source>
     <translation>结束正在运行的查询</translation></message>
   <message><source>Examples</source>
@@ -34141,12 +33974,14 @@
     <translation>没有正在运行的查询</translation></message>
   <message><source>No topics are listed</source>
     <translation>未列出任何主题</translation></message>
-  <message><source>Only committed messages</source>
-    <translation>仅已提交的消息</translation></message>
   <message><source>Open the message</source>
     <translation>打开消息</translation></message>
+  <message><source>Query your topics</source>
+    <translation>查询主题</translation></message>
   <message><source>Ran at %1 in %2</source>
     <translation>于 %1 运行，用时 %2</translation></message>
+  <message><source>Read committed</source>
+    <translation>读已提交</translation></message>
   <message><source>Reading the topics…</source>
     <translation>正在读取主题…</translation></message>
   <message><source>Run</source>
@@ -34165,8 +34000,6 @@
     <translation>SQL</translation></message>
   <message><source>Save the rows that are shown</source>
     <translation>保存显示的行</translation></message>
-  <message><source>Search all topics for one ID</source>
-    <translation>在所有主题中搜索一个 ID</translation></message>
   <message><source>Select a row that is one message</source>
     <translation>请选择对应单条消息的行</translation></message>
   <message><source>Select rows that are messages</source>
@@ -34199,8 +34032,6 @@
     <translation>未能获取主题</translation></message>
   <message><source>Topics and fields</source>
     <translation>主题和字段</translation></message>
-  <message><source>Trace an ID</source>
-    <translation>追踪 ID</translation></message>
   <message><source>Write a query first</source>
     <translation>请先编写查询</translation></message>
   <message><source>running</source>
@@ -34212,6 +34043,8 @@
     <translation>关于集群</translation></message>
   <message><source>Could not be read. Try again</source>
     <translation>无法读取。重试</translation></message>
+  <message><source>Double-click to insert %1</source>
+    <translation>双击可插入 %1</translation></message>
   <message><source>In every topic</source>
     <translation>所有主题共有</translation></message>
   <message><source>Looking for fields…</source>
@@ -34230,8 +34063,6 @@
     <translation>主题或字段</translation></message>
   <message><source>Topics and their fields</source>
     <translation>主题及其字段</translation></message>
-  <message><source>Types come from a sample. Double-click to insert a name.</source>
-    <translation>类型来自样本。双击可插入名称。</translation></message>
   <message><source>boolean</source>
     <translation>布尔值</translation></message>
   <message><source>date</source>
@@ -34352,8 +34183,6 @@
     <translation>未发现差异</translation></message>
   <message><source>No file is chosen</source>
     <translation>未选择文件</translation></message>
-  <message><source>Nothing changes until you apply the file and confirm the plan.</source>
-    <translation>应用文件并确认计划之前，不会做任何更改。</translation></message>
   <message><source>Selected difference</source>
     <translation>所选差异</translation></message>
   <message><source>The comparison is not ready yet.</source>
@@ -34526,10 +34355,10 @@
     <translation><numerusform>%Ln 个 Subject</numerusform></translation></message>
   <message numerus="yes"><source>%Ln topic(s)</source>
     <translation><numerusform>%Ln 个主题</numerusform></translation></message>
-  <message><source>A comparison shows how the cluster differs from a state file. Nothing changes until you apply the file.</source>
-    <translation>比较会显示集群与状态文件的差异。应用文件之前不会做任何更改。</translation></message>
   <message><source>ACL %1</source>
     <translation>ACL %1</translation></message>
+  <message><source>An export contains no messages and no passwords.</source>
+    <translation>导出内容不含消息和密码。</translation></message>
   <message><source>Cannot be applied</source>
     <translation>无法应用</translation></message>
   <message><source>Cluster %1</source>
@@ -34558,8 +34387,6 @@
     <translation>推送某一行后，%1 将获得 %2 上的对应内容。</translation></message>
   <message><source>Quota of %1</source>
     <translation>%1 的配额</translation></message>
-  <message><source>Save the export in Git. Later, compare a cluster with the file to see what has changed, or apply the file to set up another cluster. An export contains no messages and no passwords.</source>
-    <translation>将导出内容保存到 Git。之后可将集群与该文件比较，查看有何变化，也可应用该文件来搭建另一个集群。导出内容不含消息和密码。</translation></message>
   <message><source>Schemas of %1</source>
     <translation>%1 的 Schema</translation></message>
   <message><source>Seed of %1</source>
@@ -34639,8 +34466,8 @@
     <translation>至少 %1 没有消息</translation></message>
   <message><source>No messages in this period</source>
     <translation>此时间段内没有消息</translation></message>
-  <message><source>Reconstructed from the cluster</source>
-    <translation>根据集群数据重建</translation></message>
+  <message><source>Reconstructed from timestamps</source>
+    <translation>根据时间戳重建</translation></message>
   <message><source>Selected: %1, %2.</source>
     <translation>已选择：%1，%2。</translation></message>
   <message><source>Source</source>
@@ -34657,19 +34484,13 @@
     <translation>一周前</translation></message>
   <message><source>a week earlier, smoothed</source>
     <translation>一周前（已平滑）</translation></message>
-  <message><source>per %1, by message timestamp</source>
-    <translation>每 %1，按消息时间戳</translation></message>
-  <message><source>reconstructed</source>
-    <translation>重建</translation></message>
-  <message><source>watched</source>
-    <translation>观察所得</translation></message>
+  <message><source>per %1</source>
+    <translation>每 %1</translation></message>
 </context>
 <context>
   <name>ui::topics::ActivityPage</name>
   <message><source>Clear the selection</source>
     <translation>清除选择</translation></message>
-  <message><source>Counted from offsets, by message timestamp</source>
-    <translation>根据偏移量按消息时间戳统计</translation></message>
   <message><source>Drag over the bars to select a period</source>
     <translation>在柱形上拖动以选择时间段</translation></message>
   <message><source>Earlier activity could not be loaded.</source>
@@ -34678,18 +34499,6 @@
     <translation>早先的活动尚未加载</translation></message>
   <message><source>Earlier activity is unknown until the cluster answers.</source>
     <translation>集群响应后才能获知早先的活动。</translation></message>
-  <message><source>In this period</source>
-    <translation>此时间段内</translation></message>
-  <message><source>Last 15 minutes</source>
-    <translation>最近 15 分钟</translation></message>
-  <message><source>Last 24 hours</source>
-    <translation>最近 24 小时</translation></message>
-  <message><source>Last 6 hours</source>
-    <translation>最近 6 小时</translation></message>
-  <message><source>Last 7 days</source>
-    <translation>最近 7 天</translation></message>
-  <message><source>Last hour</source>
-    <translation>最近 1 小时</translation></message>
   <message><source>List the messages of the selected bars, or of the whole period</source>
     <translation>列出所选柱形或整个时间段的消息</translation></message>
   <message><source>List the number of messages for each bar</source>
@@ -34722,6 +34531,8 @@
     <translation>显示该组的诊断、分区和成员</translation></message>
   <message><source>Show the keys of the busiest partition</source>
     <translation>显示最繁忙分区的键</translation></message>
+  <message><source>Summary</source>
+    <translation>摘要</translation></message>
   <message><source>There are no messages in this period</source>
     <translation>此时间段内没有消息</translation></message>
   <message><source>Updated at %1</source>
@@ -34845,29 +34656,6 @@
     <translation>orders</translation></message>
 </context>
 <context>
-  <name>ui::topics::HeadlineCard</name>
-  <message><source>Kept for</source>
-    <translation>保留时长</translation></message>
-  <message><source>Newest timestamp</source>
-    <translation>最新时间戳</translation></message>
-  <message><source>Summary</source>
-    <translation>摘要</translation></message>
-  <message><source>as of %1</source>
-    <translation>截至 %1</translation></message>
-  <message><source>no time limit</source>
-    <translation>无时间限制</translation></message>
-  <message><source>none</source><comment>last message</comment>
-    <translation>无</translation></message>
-  <message><source>oldest is from %1</source>
-    <translation>最早一条：%1</translation></message>
-  <message><source>or later</source><comment>last message</comment>
-    <translation>或更晚</translation></message>
-  <message><source>the topic is empty</source>
-    <translation>主题为空</translation></message>
-  <message><source>unknown</source>
-    <translation>未知</translation></message>
-</context>
-<context>
   <name>ui::topics::KeyExample</name>
   <message><source>%1 more</source>
     <translation>另有 %1 个</translation></message>
@@ -34913,10 +34701,6 @@
     <translation>本地 %1</translation></message>
   <message numerus="yes"><source>%1 message(s)</source>
     <translation><numerusform>%1 条消息</numerusform></translation></message>
-  <message numerus="yes"><source>%Ln partition(s)</source>
-    <translation><numerusform>%Ln 个分区</numerusform></translation></message>
-  <message><source>Kafka does not report remote sizes</source>
-    <translation>Kafka 不报告远程数据的大小</translation></message>
   <message><source>Loading…</source>
     <translation>正在加载…</translation></message>
   <message><source>Older messages are in remote storage.</source>
@@ -34936,10 +34720,6 @@
 </context>
 <context>
   <name>ui::topics::ReadersCard</name>
-  <message numerus="yes"><source>%Ln group(s)</source>
-    <translation><numerusform>%Ln 个组</numerusform></translation></message>
-  <message numerus="yes"><source>%Ln group(s). There may be more, because %1.</source>
-    <translation><numerusform>%Ln 个组。可能还有更多，原因：%1。</numerusform></translation></message>
   <message><source>Behind</source>
     <translation>落后</translation></message>
   <message><source>Diagnosis</source>
@@ -34956,10 +34736,8 @@
     <translation>成员</translation></message>
   <message><source>Members with partitions of this topic</source>
     <translation>分配有此主题分区的成员</translation></message>
-  <message><source>No group reads this topic. Consumers without a group are not listed.</source>
-    <translation>没有组读取此主题。不属于任何组的消费者不会列出。</translation></message>
-  <message><source>No known group reads this topic. There may be some, because %1.</source>
-    <translation>没有已知的组读取此主题。可能存在这样的组，原因：%1。</translation></message>
+  <message><source>No consumer group</source>
+    <translation>没有消费者组</translation></message>
   <message><source>Over all topics of the group. Each line has its own scale, and is hatched where it is unknown.</source>
     <translation>涵盖该组的所有主题。每条曲线有各自的刻度，未知部分以斜线表示。</translation></message>
   <message><source>State</source>
@@ -34968,12 +34746,12 @@
     <translation>Kafka 中的状态</translation></message>
   <message><source>The age of the oldest unread message in this topic</source>
     <translation>此主题中最早一条未读消息距今的时间</translation></message>
-  <message><source>The cluster has not listed its groups yet.</source>
-    <translation>集群尚未列出其组。</translation></message>
   <message><source>The hatched time is unknown. The group's page says why.</source>
     <translation>斜线时段的数据未知。原因见该组的页面。</translation></message>
   <message><source>Time behind in this period</source>
     <translation>此时间段内的落后时间</translation></message>
+  <message><source>Unknown</source>
+    <translation>未知</translation></message>
   <message><source>Unread messages in this topic</source>
     <translation>此主题中的未读消息</translation></message>
   <message><source>Who reads it</source>
@@ -34981,30 +34759,20 @@
 </context>
 <context>
   <name>ui::topics::SelectionPanel</name>
-  <message><source>Already read by</source>
-    <translation>已读完的组</translation></message>
-  <message><source>Busiest %1</source>
-    <translation>最繁忙的 %1</translation></message>
   <message><source>Clear</source>
     <translation>清除</translation></message>
-  <message><source>In partition %1</source>
-    <translation>分区 %1 中</translation></message>
-  <message><source>Nearly all read by</source>
-    <translation>基本读完的组</translation></message>
+  <message><source>Not yet read by %1</source>
+    <translation>尚未被 %1 读取</translation></message>
+  <message><source>Read by %1</source>
+    <translation>由 %1 读取</translation></message>
   <message><source>Selected</source>
     <translation>已选择</translation></message>
   <message><source>Selected period</source>
     <translation>所选时间段</translation></message>
-  <message><source>These groups have committed all of the messages, except some of the last minute.</source>
-    <translation>这些组已提交所有消息，最近一分钟的部分消息除外。</translation></message>
-  <message><source>These groups have committed offsets past the messages.</source>
-    <translation>这些组已提交的偏移量越过了这些消息。</translation></message>
-  <message><source>These groups have not committed past all of the messages: %1</source>
-    <translation>这些组的提交尚未越过全部消息：%1</translation></message>
-  <message><source>This counts messages by when they arrived. The list selects them by timestamp, so it may show fewer.</source>
-    <translation>这里按到达时间统计消息，而列表按时间戳选取，因此列表中显示的可能更少。</translation></message>
-  <message><source>This partition got the most messages.</source>
-    <translation>此分区收到的消息最多。</translation></message>
+  <message><source>Some messages of the last minute are still unread.</source>
+    <translation>最近一分钟的部分消息尚未读取。</translation></message>
+  <message><source>The list selects messages by timestamp, so it may show fewer.</source>
+    <translation>列表按时间戳选取消息，因此显示的可能更少。</translation></message>
   <message><source>Whole period</source>
     <translation>整个时间段</translation></message>
 </context>
@@ -35099,16 +34867,10 @@
     <translation>清理</translation></message>
   <message><source>Compaction is off until you apply this.</source>
     <translation>应用之前，压实保持关闭。</translation></message>
-  <message><source>Compaction is off.</source>
-    <translation>压实已关闭。</translation></message>
-  <message><source>Compaction is on.</source>
-    <translation>压实已启用。</translation></message>
   <message><source>Discard</source>
     <translation>放弃</translation></message>
   <message><source>No settings were edited</source>
     <translation>未编辑任何配置</translation></message>
-  <message><source>Nothing changes until you apply this.</source>
-    <translation>应用之前不会有任何更改。</translation></message>
   <message numerus="yes"><source>Review %n change(s)…</source>
     <translation><numerusform>查看 %n 项更改…</numerusform></translation></message>
   <message><source>Review changes…</source>
@@ -35121,8 +34883,6 @@
     <translation>主题 %1。</translation></message>
   <message><source>Undo all edits on this page</source>
     <translation>撤销此页面上的所有编辑</translation></message>
-  <message><source>what Kafka keeps of this topic</source>
-    <translation>Kafka 保留此主题的哪些内容</translation></message>
 </context>
 <context>
   <name>ui::topics::TopicsPage</name>
