@@ -220,7 +220,7 @@ void GrantDialog::edited() {
         return m_typingPause->start();
     m_typingPause->stop();
     m_createsLogin->hide();
-    showPreview(paragraph(tr("Choose a user and a topic to see what is missing. A new name creates a user."),
+    showPreview(paragraph(tr("Choose a user and a topic to see which ACLs are missing. A new name creates a user."),
                           Ink::Secondary, this));
 }
 

@@ -141,7 +141,7 @@ void askToBackUp(const models::store::BackupNote& last, const QString& passphras
         PlaceForm::tr("Enter names or patterns such as pay*, or * for all topics."), [form](QLineEdit* field) {
             return form->chooserFor({.name = {}, .repeated = true, .completion = Parameter::Names::Topics}, field);
         });
-    form->addPassphrase(passphrase, PlaceForm::tr("It encrypts the backup. If you lose it, the backup is lost too."));
+    form->addPassphrase(passphrase, PlaceForm::tr("Without the passphrase, the backup cannot be restored."));
     auto* masks = form->addChoices(
         PlaceForm::tr("Masked topics"),
         {PlaceForm::tr("Not chosen"), PlaceForm::tr("Save them masked"), PlaceForm::tr("Save the originals")});

@@ -103,7 +103,7 @@ void ConfigForm::showDraft(const ConnectorDraft& draft, const Validation& valida
             const QString& name = setting.name;
             QString warning;
             if (draft.withheld.contains(name))
-                warning = tr("Enter this value again. Drafts keep no secrets.");
+                warning = tr("Enter this value again. Secrets are not saved in drafts.");
             else if (!validation.unknown.value(name).isEmpty())
                 warning = tr("The plugin does not define this setting. Did you mean %1?").arg(validation.unknown[name]);
             else if (validation.unknown.contains(name))

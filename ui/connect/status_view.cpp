@@ -86,7 +86,7 @@ QString stateSentence(const Connector& connector) {
         return StatusView::tr("It moves no data until you resume it.");
     case State::Unassigned:
         return StatusView::tr(
-            "No worker runs it or one of its tasks. If this outlasts a rebalance, a worker may have left.");
+            "The connector or one of its tasks has no worker. If this continues, a worker may have left.");
     case State::NoTasks:
         return StatusView::tr("It moves no data. Its settings may match nothing; see the worker's log.");
     case State::Starting:

@@ -20,14 +20,18 @@ QString VaultDialog::titleOf(Purpose purpose) {
     switch (purpose) {
     case Purpose::Make:
         return tr("Create a password vault");
-    case Purpose::Unlock: return tr("Unlock the vault");
-    case Purpose::Change: break;
+    case Purpose::Unlock:
+        return tr("Unlock the vault");
+    case Purpose::Change:
+        break;
     }
     return tr("Change the master password");
 }
 
 VaultDialog::VaultDialog(models::secrets::SecretService* secrets, const QString& why, QWidget* near)
-    : Dialog(titleOf(purposeOf(secrets->vault())), why, near), m_secrets(secrets), m_purpose(purposeOf(secrets->vault())) {
+    : Dialog(titleOf(purposeOf(secrets->vault())), why, near)
+    , m_secrets(secrets)
+    , m_purpose(purposeOf(secrets->vault())) {
     auto* form = widgets::formLayout();
     const auto field = [&](const QString& label) {
         auto* line = new QLineEdit(this);
@@ -52,7 +56,8 @@ VaultDialog::VaultDialog(models::secrets::SecretService* secrets, const QString&
     };
     if (m_purpose == Purpose::Make)
         note(theme::Ink::Secondary)
-            ->setText(tr("It encrypts your saved passwords and keys. If you forget it, you must enter them again."));
+            ->setText(
+                tr("The master password encrypts your saved secrets. If you forget it, you must enter them again."));
     else if (m_purpose == Purpose::Change)
         note(theme::Ink::Secondary)->setText(tr("Older copies of the vault file still open with the old password."));
     m_problem = note(theme::Ink::Bad);
@@ -119,9 +124,15 @@ void VaultDialog::submit() {
         again->setFocus();
     };
     switch (m_purpose) {
-    case Purpose::Make: m_secrets->createVault(m_new->text(), this, done); return;
-    case Purpose::Unlock: m_secrets->unlockVault(m_now->text(), this, done); return;
-    case Purpose::Change: m_secrets->changeVaultPassword(m_now->text(), m_new->text(), this, done); return;
+    case Purpose::Make:
+        m_secrets->createVault(m_new->text(), this, done);
+        return;
+    case Purpose::Unlock:
+        m_secrets->unlockVault(m_now->text(), this, done);
+        return;
+    case Purpose::Change:
+        m_secrets->changeVaultPassword(m_now->text(), m_new->text(), this, done);
+        return;
     }
 }
 

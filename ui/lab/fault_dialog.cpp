@@ -236,7 +236,7 @@ void FaultDialog::addSection(const QString& title, const QStringList& ids) {
 }
 
 void FaultDialog::addLikeKafka() {
-    const QString explanation = tr("Be as slow and as strict as Kafka, so that no client's mistake stays hidden.");
+    const QString explanation = tr("Brokers are as slow and strict as Kafka's, which exposes bugs in clients.");
     auto* cell = new QWidget(this);
     auto* flag = new QCheckBox(tr("Behave like Kafka"), cell);
     flag->setAccessibleDescription(explanation);

@@ -268,7 +268,7 @@ void LabPage::ask(LabForm* form, const QString& button, const std::function<LabA
 void LabPage::promptForChaos() {
     auto* form = new LabForm(
         tr("Run chaos"),
-        tr("Plays faults that a correct application survives, until you heal them. The same seed repeats a run."),
+        tr("Injects faults until you heal them. A correct application survives all. The same seed repeats a run."),
         this);
     auto* seed = form->addLine(tr("Seed"), tr("a new one"));
     ask(form, tr("Run chaos"),

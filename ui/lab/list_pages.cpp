@@ -336,7 +336,7 @@ void SegmentsPage::readBatches(qint64 from, bool appends) {
                 : found.contains(u"partial") ? gapsOfLog(found)
                 : found.contains(u"next")
                     ? tr("more follow")
-                    : tr("all up to %1").arg(models::format::clock(QDateTime::currentMSecsSinceEpoch(), false)));
+                    : tr("complete as of %1").arg(models::format::clock(QDateTime::currentMSecsSinceEpoch(), false)));
             updatePage();
         });
 }

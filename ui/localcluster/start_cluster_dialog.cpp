@@ -121,7 +121,7 @@ void StartClusterDialog::make(const StartOptions& now) {
     m_settings->setPlainText(lines.join(u'\n'));
     m_listen = text(tr("Also listen on"), u"172.17.0.1 host.docker.internal"_s,
                     tr("For containers and other machines. Each line has an address of this machine and the host name "
-                       "that clients use. 127.0.0.1 alone admits this machine's other users."));
+                       "that clients use. To admit this machine's other users, enter only 127.0.0.1."));
     lines.clear();
     for (const auto& [address, advertise] : now.listen.value_or(QList<Listener>()))
         lines.append(advertise.isEmpty() ? address : address + u' ' + advertise);

@@ -235,7 +235,7 @@ QString MirrorsPage::emptyText() const {
     if (const QString note = peersNote(m_content.found); !note.isEmpty())
         return note;
     if (!m_content.found.certainty.isExact())
-        return tr("One may exist unseen, because %1.").arg(m_content.found.certainty.reason);
+        return tr("There may be a mirror that Samsa cannot see, because %1.").arg(m_content.found.certainty.reason);
     return tr("Mirrors appear here when MirrorMaker copies to this cluster.");
 }
 

@@ -133,7 +133,7 @@ void ReviewPage::makeActions() {
                          .text = tr("Fix…"),
                          .context = u"review"_s,
                          .safety = shell::Safety::Changes,
-                         .explanation = tr("Fix the chosen finding"),
+                         .explanation = tr("Fix the selected finding"),
                          .run = [this] { reviewBeforeFix(); }},
                         this);
     m_accept = actions.add({.id = u"review.accept"_s,

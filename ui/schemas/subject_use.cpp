@@ -12,11 +12,11 @@ using models::registry::TopicSample;
 QString SubjectReaders::describe(int earlier, bool harmsEarlier, int later, bool harmsLater) const {
     const QString groups = shortList(topicsByGroup.keys());
     if (harmsEarlier && harmsLater)
-        return SubjectUse::tr("With either version, some messages are a risk for %1.").arg(groups);
+        return SubjectUse::tr("With either version, %1 may fail to read some messages.").arg(groups);
     if (harmsEarlier)
         return SubjectUse::tr("Update %1 from version %2 before producers switch.")
             .arg(groups, QString::number(earlier));
-    return SubjectUse::tr("With version %2, older messages are a risk for %1.").arg(groups, QString::number(later));
+    return SubjectUse::tr("With version %2, %1 may fail to read older messages.").arg(groups, QString::number(later));
 }
 
 QString SubjectReaders::whyNoGroups() const {

@@ -117,7 +117,7 @@ void SelectionPanel::showAmount(const TopicActivity& activity, const Steps& step
 void SelectionPanel::showReaders(const ReadBy& read) {
     m_readBy->set(read.text.isEmpty() ? QString() : tr("Read by %1").arg(read.text),
                   read.exceptsNewest && read.waiting.isEmpty()
-                      ? tr("Some messages of the last minute are still unread.")
+                      ? tr("Some messages from the last minute are still unread.")
                       : QString());
     m_readBy->setToolTip(shell::plainToolTip(waitingGroupsText(read.waiting)));
 }
