@@ -323,17 +323,19 @@ Summary MetadataStory::summary() const {
     });
     Summary summary{LabText::tr("Latest: %1").arg((latest != m_events.crend() ? *latest : m_events.last()).sentence()),
                     {LabText::tr("The controller records each change of brokers, topics and settings here.")}};
-    if (m_hasGaps)
-        summary.sentences.append(LabText::tr("Some records are no longer in the log, so the counts may be too low."));
     if (m_events.first().number > 0)
         summary.sentences.append(
             LabText::tr("The list starts at offset %1.").arg(format::count(m_events.first().records.first().offset)));
-    const auto counted = [this](qint64 count) {
-        return qualifiedShort(format::count(count), m_hasGaps ? Certainty::atLeast({}) : Certainty());
+    const auto certainty =
+        m_hasGaps ? Certainty::atLeast(LabText::tr("some records are no longer in the log")) : Certainty();
+    const auto counted = [&certainty](const QString& title, qint64 count) {
+        return SummaryFigure{.title = title,
+                             .value = figureText({count, certainty}, format::count(count)),
+                             .doubt = explanation(certainty)};
     };
-    summary.figures = {{LabText::tr("Leader changes"), counted(m_leaderChanges)},
-                       {LabText::tr("Brokers fenced"), counted(m_fencings)},
-                       {LabText::tr("Controller elections"), counted(m_elections)}};
+    summary.figures = {counted(LabText::tr("Leader changes"), m_leaderChanges),
+                       counted(LabText::tr("Brokers fenced"), m_fencings),
+                       counted(LabText::tr("Controller elections"), m_elections)};
     return summary;
 }
 

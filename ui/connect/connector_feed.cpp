@@ -1,4 +1,5 @@
 #include "ui/connect/connector_feed.h"
+#include "models/base/certainty.h"
 #include "models/base/format.h"
 #include "ui/connect/connector_actions.h"
 
@@ -107,9 +108,12 @@ int ConnectorFeed::failedCount() const {
     return failed;
 }
 
-QString ConnectorFeed::countText() const {
-    if (const int failed = failedCount(); failed > 0)
-        return (isComplete() ? tr("%1 failed") : tr("≥ %1 failed")).arg(failed);
+shell::PageCount ConnectorFeed::pageCount() const {
+    if (const int failed = failedCount(); failed > 0) {
+        const auto certainty =
+            isComplete() ? models::Certainty() : models::Certainty::atLeast(tr("a Connect cluster has not answered"));
+        return {tr("%1 failed").arg(failed), models::explanation(certainty)};
+    }
     qsizetype count = 0;
     for (const auto& source : m_sources)
         count += source.connectors.size();

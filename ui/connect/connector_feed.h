@@ -4,6 +4,7 @@
 
 #include "models/changes/poller.h"
 #include "models/connect/connect_queries.h"
+#include "ui/shell/page_registry.h"
 
 namespace ui::connect {
 
@@ -38,7 +39,7 @@ public:
     /// The connectors with a failure, among the clusters that answer.
     [[nodiscard]] int failedCount() const;
     /// "1 failed", the number of connectors, or an empty text if neither is known.
-    [[nodiscard]] QString countText() const;
+    [[nodiscard]] shell::PageCount pageCount() const;
     /// An empty `cluster` means any. The pointer is valid until the next changed().
     [[nodiscard]] const models::connect::Connector* find(const QString& cluster, const QString& name) const;
 

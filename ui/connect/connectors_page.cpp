@@ -332,7 +332,7 @@ void ConnectorsPage::showConnectors() {
     selectWanted();
     followSelection();
     showState();
-    emit counted(m_feed->countText());
+    emit counted(m_feed->pageCount());
 }
 
 void ConnectorsPage::selectWanted() {

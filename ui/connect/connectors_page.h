@@ -4,6 +4,7 @@
 
 #include "ui/changes/list_state.h"
 #include "ui/connect/connector_actions.h"
+#include "ui/shell/page_registry.h"
 
 class QStackedWidget;
 
@@ -39,7 +40,7 @@ public:
 
 signals:
     /// "1 failed", the number of connectors, or an empty text if neither is known.
-    void counted(const QString& text);
+    void counted(const ui::shell::PageCount& count);
 
 protected:
     void showEvent(QShowEvent* event) override;

@@ -25,12 +25,12 @@ QList<shell::PageSpec> pageSpecs(models::workbench::Services& services) {
     const auto make = [&services](shell::PageContext& context, auto* session, QWidget* parent) {
         auto* count = sidebarCount(services, session);
         auto* page = new ConnectorsPage(context, session, services.changes(session->key()), parent);
-        QObject::connect(page, &ConnectorsPage::counted, count, &SidebarCount::setText);
+        QObject::connect(page, &ConnectorsPage::counted, count, &SidebarCount::setCount);
         return page;
     };
     const auto count = [&services](const QString& cluster) {
         const auto* known = SidebarCount::of(services.session(cluster));
-        return known != nullptr ? known->text() : QString();
+        return known != nullptr ? known->count() : shell::PageCount();
     };
     const auto hasConnect = [&services](const QString& cluster) {
         const auto* session = services.session(cluster);

@@ -7,17 +7,17 @@ namespace ui::connect {
 SidebarCount::SidebarCount(QObject* session)
     : QObject(session) {
     m_expiry.setSingleShot(true);
-    m_expiry.callOnTimeout(this, [this] { setText({}); });
+    m_expiry.callOnTimeout(this, [this] { setCount({}); });
 }
 
 SidebarCount* SidebarCount::of(const QObject* session) {
     return session != nullptr ? session->findChild<SidebarCount*>(QString(), Qt::FindDirectChildrenOnly) : nullptr;
 }
 
-void SidebarCount::setText(const QString& text) {
-    if (!text.isEmpty())
+void SidebarCount::setCount(const shell::PageCount& count) {
+    if (!count.text.isEmpty())
         m_expiry.start(kFreshMs);
-    if (std::exchange(m_text, text) != text)
+    if (std::exchange(m_count, count) != count)
         emit changed();
 }
 

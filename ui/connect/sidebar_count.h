@@ -1,6 +1,8 @@
 #pragma once
 // What the sidebar says after "Connectors". Hidden pages do not poll, so the text expires instead of growing old.
 
+#include "ui/shell/page_registry.h"
+
 #include <QTimer>
 
 namespace ui::connect {
@@ -12,14 +14,14 @@ public:
     /// Returns null if `session` is null or has none yet.
     static SidebarCount* of(const QObject* session);
 
-    [[nodiscard]] const QString& text() const { return m_text; }
-    void setText(const QString& text);
+    [[nodiscard]] const shell::PageCount& count() const { return m_count; }
+    void setCount(const shell::PageCount& count);
 
 signals:
     void changed();
 
 private:
-    QString m_text;
+    shell::PageCount m_count;
     QTimer m_expiry;
 };
 

@@ -1,4 +1,5 @@
 // The cards beside the map: the guided steps, the active faults, the check-up, the snapshots and the clock.
+#include "models/base/certainty.h"
 #include "models/base/format.h"
 #include "ui/lab/cluster_map.h"
 #include "ui/lab/experiments_page.h"
@@ -170,6 +171,8 @@ void ExperimentsPage::loseFirstResponse() {
 
 void ExperimentsPage::showFaults() {
     const auto& ended = known().endedFaults;
+    const auto hitCertainty =
+        known().hitsArePartial ? models::Certainty::atLeast(tr("some brokers do not answer")) : models::Certainty();
     QList<RowSpec> rows;
     for (const auto& fault : known().faults.mid(0, kRowsShownMax) + ended.last(std::min<qsizetype>(ended.size(), 2))) {
         const QString id = QString::number(fault.id);
@@ -178,8 +181,9 @@ void ExperimentsPage::showFaults() {
                      .notes = {aside(fault.detail)},
                      .badge = id,
                      .tone = fault.ended ? theme::Tone::Neutral : Wording::toneOf(fault),
-                     .figure = (known().hitsArePartial ? u"≥ "_s : QString()) + models::format::count(fault.hits),
+                     .figure = models::figureText({fault.hits, hitCertainty}, models::format::count(fault.hits)),
                      .unit = fault.hits == 1 ? tr("hit") : tr("hits"),
+                     .figureDoubt = models::explanation(hitCertainty),
                      .buttons = {{fault.ended ? tr("Clear") : tr("Heal"),
                                   (fault.ended ? tr("Clear fault %1") : tr("Heal fault %1")).arg(id),
                                   [this, id] { start(actionOf(Kind::Heal, {id})); }, fault.ended}}});

@@ -6,7 +6,7 @@
 #include "ui/theme/text_line.h"
 #include "ui/widgets/accessible.h"
 #include "ui/widgets/button.h"
-#include "ui/widgets/label.h"
+#include "ui/widgets/doubt.h"
 #include "ui/widgets/pill.h"
 
 #include <QMenu>
@@ -107,7 +107,7 @@ public:
         : QWidget(parent)
         , m_title(new SpanLabel(this))
         , m_notes{new SpanLabel(this), new SpanLabel(this)}
-        , m_figure(new widgets::PlainLabel({}, this, theme::Face::Strong))
+        , m_figure(new widgets::DoubtedLabel(this, theme::Face::Strong))
         , m_unit(new widgets::PlainLabel({}, this, theme::Face::Small, theme::Ink::Secondary)) {
         const bool hasMark = !spec.badge.isEmpty() || !spec.icon.isEmpty();
         // The notes of a row with an icon are long, so they also take the room below its buttons.
@@ -154,7 +154,7 @@ public:
         m_title->setSpans(spec.title);
         m_notes[0]->setSpans(spec.notes.value(0));
         m_notes[1]->setSpans(spec.notes.value(1));
-        m_figure->setText(spec.figure);
+        m_figure->set(spec.figure, spec.figureDoubt);
         m_unit->setText(spec.unit);
         m_figure->setVisible(!spec.figure.isEmpty());
         m_unit->setVisible(!spec.unit.isEmpty());
@@ -190,7 +190,7 @@ private:
     RowSpec m_spec{};
     SpanLabel* m_title;
     std::array<SpanLabel*, 2> m_notes;
-    widgets::PlainLabel* m_figure;
+    widgets::DoubtedLabel* m_figure;
     widgets::PlainLabel* m_unit;
     QList<widgets::Button*> m_buttons;
 };

@@ -60,6 +60,7 @@ struct RowSpec {
     QString icon = {};
     theme::Tone tone = theme::Tone::Neutral;
     QString figure = {}, unit = {};
+    QString figureDoubt = {};      ///< Sentences that say why the figure is not exact.
     QList<RowButton> buttons = {}; ///< A key always has the same number of them.
 };
 

@@ -25,6 +25,7 @@ struct PageCount {
 
     QString text;
     QString doubt; ///< Sentences that say why it is not exact.
+    bool operator==(const PageCount&) const = default;
 };
 
 /// Pages of one family are sub-tabs under one title, in the order of `position`. They share the Location's name.

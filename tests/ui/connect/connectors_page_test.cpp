@@ -23,7 +23,7 @@ class ConnectorsPageTest : public QObject {
         emit tabs->chosen(index);
     }
     static QString sidebarCount(ConnectWindow& window) {
-        return ui::connect::pageSpecs(*window.services).first().count(window.key);
+        return ui::connect::pageSpecs(*window.services).first().count(window.key).text;
     }
 
     /// Kafka refuses connections here, and the banner says so once the session has noticed.
@@ -144,6 +144,20 @@ private slots:
         QCOMPARE(quick.state(u"archive"_s), u"PAUSED"_s);
         // The first request to the slow worker is still waiting, so nothing above was queued behind it.
         QCOMPARE(bannerAboutWorkers(window), u"Connect a-slow has not answered yet."_s);
+    }
+
+    void aCountOfFailuresIsInDoubtUntilEveryWorkerHasAnswered() {
+        FakeConnect slow;
+        FakeConnect quick;
+        slow.setTrouble(FakeConnect::Trouble::Slow);
+        quick.addSink(u"archive"_s, u"orders"_s);
+        quick.failTask(u"archive"_s, 0, FakeConnect::jsonTrace());
+        const QTemporaryDir home;
+        ConnectWindow window(home.path());
+        window.connectTo(m_kafka.address(), {{u"a-slow"_s, slow.url()}, {u"quick"_s, quick.url()}});
+        EVENTUALLY(sidebarCount(window) == u"1 failed");
+        QCOMPARE(ui::connect::pageSpecs(*window.services).first().count(window.key).doubt,
+                 u"The true figure may be higher because a Connect cluster has not answered."_s);
     }
 
     void aLinkSelectsItsConnectorOrSaysThatItIsGone() {

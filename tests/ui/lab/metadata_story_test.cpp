@@ -95,7 +95,7 @@ private slots:
         m_story.nameTopic(u"qFcY"_s, u"orders"_s);
         change(1, u"[2, 1]"_s, -2);
         QCOMPARE(sentences(), QStringList{u"The in-sync replicas of orders-1 changed to 1, 2"_s});
-        QVERIFY(m_story.summary().figures[0].value.startsWith(u'≥'));
+        QVERIFY(m_story.summary().figures[0].doubt.startsWith(u"The true figure may be higher"));
     }
 };
 
