@@ -36,6 +36,12 @@ bool isOnlyQuarkus(const Setting& setting) {
     return setting.name.contains(kName);
 }
 
+/// ${HANDLER::CIPHERTEXT} would otherwise pass for a placeholder with a default.
+bool hasEncryptedPart(const QString& value) {
+    static const QRegularExpression kExpression(uR"(\$\{[\w.-]+::)"_s);
+    return value.contains(kExpression);
+}
+
 /// The values that count with some profiles.
 class QuarkusConfig {
 public:
@@ -64,14 +70,21 @@ public:
 
     /// It is empty if the setting is absent or cleared.
     [[nodiscard]] Result<QString> filled(const QString& variable) const {
+        const QString written = values.value(variable).setting.value;
+        bool isEncrypted = hasEncryptedPart(written);
         // A file's kafka.bootstrap.servers does not answer ${KAFKA_BOOTSTRAP_SERVERS}.
-        const auto valueOf = [this](const QString& name) -> std::optional<QString> {
+        const auto valueOf = [this, &isEncrypted](const QString& name) -> std::optional<QString> {
             const Value found = values.value(asVariable(name));
             if (found.setting.value.isEmpty() || !(found.isVariable || found.name == name))
                 return std::nullopt;
+            isEncrypted = isEncrypted || hasEncryptedPart(found.setting.value);
             return found.setting.value;
         };
-        return Placeholders{valueOf}.fill(values.value(variable).setting.value);
+        auto value = Placeholders{valueOf}.fill(written);
+        if (isEncrypted)
+            return fail(ErrorCode::Unsupported, {},
+                        Reason::tr("only the application can decrypt this value; write the value itself"));
+        return value;
     }
 
     QMap<QString, Value> values; ///< By asVariable() of the name.

@@ -61,6 +61,10 @@ private slots:
             "mp.messaging.outgoing.audit.bootstrap.servers=b:1\n"
             "mp.messaging.outgoing.audit.enabled=false",
             "", "a:1");
+        row("a channel whose servers are cleared",
+            "mp.messaging.incoming.orders.bootstrap.servers=\n"
+            "kafka.bootstrap.servers=a:1",
+            "", "a:1");
         row("Quarkus's Streams", "quarkus.kafka-streams.bootstrap-servers=a:1", "", "a:1");
         row("Quarkus's YAML",
             "kafka:\n"
@@ -151,6 +155,18 @@ private slots:
         const QString problem = read.problems.value(0).toString();
         QVERIFY2(problem.contains(expected), qPrintable(problem));
         QCOMPARE(read.config.bootstrapServers, QString());
+    }
+
+    void anEncryptedSecretIsNoPassword() {
+        for (const QString& secret : {u"${aes-gcm-nopadding::DLTb}"_s, u"${shop.secret}"_s}) {
+            const auto read = readWith(u"kafka.bootstrap.servers=a:1\n"
+                                       "shop.secret=${jasypt::DLTb}\n"
+                                       "kafka.ssl.key.password=%1"_s.arg(secret),
+                                       {});
+            const QString problem = read.problems.value(0).toString();
+            QVERIFY2(problem.contains(u"only the application can decrypt"), qPrintable(problem));
+            QVERIFY(read.config.secrets.isEmpty());
+        }
     }
 
     void theOtherFilesOfQuarkusCountInItsOrder() {
