@@ -72,7 +72,7 @@ bool parseDeadLetter(std::string_view input) {
 
 /// The batches of a fetch, in which the producer 7 has aborted a transaction. Each message may be a dead letter.
 bool parseFetched(std::string_view input) {
-    wire::FetchedRecords::Data data;
+    wire::FetchedData data;
     data.records = broker::protocol::Records(broker::Slice::copy(input));
     data.abortedTransactions.emplace(1).front().producerId = 7;
     qint64 position = 0;
