@@ -104,6 +104,7 @@ void EntryView::addRecord(const AuditEntry& entry) {
         widgets::localAction(m_content, tr("Stored record"), [record] { record->setVisible(record->isHidden()); });
     auto* button = (new widgets::Button(toggle, theme::ButtonKind::Quiet, m_content))->small();
     m_content->layout()->addWidget(button);
+    m_content->layout()->setAlignment(button, Qt::AlignLeading);
     m_content->layout()->addWidget(record);
 }
 

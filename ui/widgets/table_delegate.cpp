@@ -96,8 +96,14 @@ void TableDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option,
         return;
     }
     const QString text = index.data(Qt::DisplayRole).toString();
+    const bool isDoubted = !index.data(models::kDoubtRole).toString().isEmpty();
     if (look.pill && !text.isEmpty()) {
-        drawPill(painter, box, text, *look.pill, t);
+        constexpr int kPillEnd = 8;
+        const QSize size(drawPill(painter, box, text, *look.pill, t),
+                         QFontMetrics(t.font(theme::Face::SmallMedium)).height());
+        const QRect pill = QStyle::alignedRect(option.direction, Qt::AlignLeading | Qt::AlignVCenter, size, box);
+        if (isDoubted)
+            drawDoubtLine(painter, pill.adjusted(kPillEnd, 0, -kPillEnd, 0), t);
         painter->restore();
         return;
     }
@@ -143,7 +149,7 @@ void TableDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option,
                                               (numeric ? Qt::AlignTrailing : Qt::AlignLeading) | Qt::AlignVCenter,
                                               {theme::textWidth(font, shown), 1}, box.translated(0, 1)),
                           painter->pen().color());
-    if (!index.data(models::kDoubtRole).toString().isEmpty())
+    if (isDoubted)
         drawDoubtLine(painter,
                       QStyle::alignedRect(option.direction,
                                           (numeric ? Qt::AlignTrailing : Qt::AlignLeading) | Qt::AlignVCenter,
