@@ -46,12 +46,18 @@ QStringList openingLines(const Plan& plan, const models::operations::ClusterInfo
     return lines;
 }
 
+/// A batch puts the names of its targets around a warning.
+bool saysTheSame(const Affected& affected, const QString& warning) {
+    return !affected.replaces.isEmpty() && warning.contains(affected.replaces);
+}
+
 /// It leaves out those whose line would only repeat a warning.
 QStringList affectedLines(const Plan& plan, bool withDetails) {
     QList<Affected> affected = plan.affected;
     affected.removeIf([&plan](const Affected& each) {
-        const bool isProducers = each.kind == Affected::Kind::Producers;
-        return plan.warnings.contains(each.effect) || (isProducers && plan.warnings.contains(each.replaces));
+        const auto isSame = [&each](const QString& warning) { return saysTheSame(each, warning); };
+        return plan.warnings.contains(each.effect) ||
+               (each.kind == Affected::Kind::Producers && std::ranges::any_of(plan.warnings, isSame));
     });
     const bool describesAll =
         withDetails || std::ranges::count(affected, false, &Affected::isHarmed) <= kUnharmedDescribedMax;
@@ -68,6 +74,19 @@ QStringList affectedLines(const Plan& plan, bool withDetails) {
     return lines;
 }
 
+/// It leaves out a warning that only names groups, because their own lines say more.
+QStringList warningLines(const Plan& plan) {
+    QStringList lines;
+    for (const auto& warning : plan.warnings) {
+        const auto replacesIt = [&warning](const Affected& each) {
+            return each.kind == Affected::Kind::Group && saysTheSame(each, warning);
+        };
+        if (std::ranges::none_of(plan.affected, replacesIt))
+            lines.append(Text::tr("Warning: %1").arg(warning));
+    }
+    return lines;
+}
+
 /// The sentences below the table. The gravest come last, where they are closest to the question.
 QStringList closingLines(const Plan& plan, bool withDetails) {
     QStringList lines = plan.consequences;
@@ -79,8 +98,7 @@ QStringList closingLines(const Plan& plan, bool withDetails) {
                 lines.append(Text::tr("Assumption: %1").arg(assumption.statement));
     }
     lines += affectedLines(plan, withDetails);
-    for (const auto& warning : plan.warnings)
-        lines.append(Text::tr("Warning: %1").arg(warning));
+    lines += warningLines(plan);
     for (const auto& harm : plan.harms)
         lines.append(Text::tr("HARM (--allow %1): %2").arg(nameOf(harm.kind), harm.text));
     for (const auto& loss : plan.losses)
@@ -104,10 +122,13 @@ QString rowsText(const QList<PlanLine>& lines) {
     return alignedRows(rows, {}, u"  "_s);
 }
 
-/// Returns `count` of the rows in their order, or more if more are essential. Rows that remove something are preferred.
+/// Returns `count` of the rows in their order, or more if more are essential. Rows that remove something are preferred,
+/// unless they only quote a message.
 QList<PlanLine> weightiestRows(const QList<PlanLine>& rows, qsizetype count) {
     const auto isEssential = [](const PlanLine& row) { return row.weight == PlanLine::Weight::Essential; };
-    const auto isRemoval = [&isEssential](const PlanLine& row) { return !isEssential(row) && row.after.isEmpty(); };
+    const auto isRemoval = [&isEssential](const PlanLine& row) {
+        return !isEssential(row) && !row.isContent && row.after.isEmpty();
+    };
     qsizetype removalsLeft = count - std::ranges::count_if(rows, isEssential);
     qsizetype othersLeft = removalsLeft - std::ranges::count_if(rows, isRemoval);
     QList<PlanLine> chosen;

@@ -124,10 +124,8 @@ Result<operations::Plan> planBackup(CreateBackup change, operations::Context& co
         if (each.error)
             plan.warnings.append(Text::tr("The backup will stay unfinished: %1").arg(each.error->toString()));
     }
-    plan.consequences.append(
-        change.request.skipped.isEmpty()
-            ? Text::tr("Saves their settings, schemas, groups and ACLs too. The cluster is only read.")
-            : Text::tr("The cluster is only read."));
+    if (change.request.skipped.isEmpty())
+        plan.consequences.append(Text::tr("Saves their settings, schemas, groups and ACLs too."));
     if (std::ranges::any_of(survey.topics, [](const auto& each) { return each.topic.sum(&Chunk::messages) > 0; }))
         plan.details.append(Text::tr("A partition that turns out to be compacted or rewound is saved again."));
     if (const qint64 free = archive.place().freeBytes(), bytes = survey.newBytes(); bytes > 0)
@@ -136,7 +134,7 @@ Result<operations::Plan> planBackup(CreateBackup change, operations::Context& co
         plan.consequences.append(Text::tr("The backup is masked, so it cannot bring back the original values."));
     if (archive.isEncrypted())
         plan.consequences.append(Text::tr("It is encrypted. Nobody can read it if the passphrase is lost."));
-    plan.undoText = Text::tr("Nothing on the cluster changes. Pruning removes old points.");
+    plan.undoText = Text::tr("Nothing on the cluster changes.");
     plan.expectation = operations::fingerprint({u"backup"_s, archive.name(), survey.point.clusterId});
     return plan;
 }

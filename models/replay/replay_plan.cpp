@@ -116,7 +116,7 @@ void describeEdits(const Prepared& prepared, operations::Plan& plan) {
     QStringList places; // The audit log gets these, but not the values.
     for (const auto& edit : edits.list) {
         places << edit.place;
-        plan.lines.append({Text::tr("change"), {}, toText(edit), {}, true});
+        plan.lines.append(operations::essential({Text::tr("change"), {}, toText(edit), {}, true}));
     }
     places.removeDuplicates();
     plan.lines.append(operations::routine({Text::tr("changed fields"), {}, places.join(u", ")}));

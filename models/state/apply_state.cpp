@@ -20,6 +20,8 @@ namespace {
 constexpr int kObstaclesShown = 20;
 /// A larger plan leaves out what it would repeat for each step: its assumptions and the commands of Kafka's tools.
 constexpr qsizetype kDetailedStepsMax = 10;
+/// A short plan lists all updates and deletions if there are at most this many.
+constexpr int kEssentialRowsMax = 20;
 
 /// "Topic orders: retention.ms"
 QString labelOfDifference(const Difference& difference) {
@@ -116,9 +118,14 @@ QStringList obstaclesOf(const Drift& drift) {
 Result<operations::Plan> planDrift(operations::Context& context, const Drift& drift, const QStringList& command) {
     operations::Plan plan = TRY(changes::makeBulkBatch(drift.changes, stateRunner(), command)->plan(context));
     plan.lines.clear();
-    for (const auto& each : drift.differences)
-        if (each.action != Difference::Action::Unlisted)
-            plan.lines.append({labelOfDifference(each), each.actual, each.declared, each.note});
+    const bool altersFew =
+        drift.count(Difference::Action::Update) + drift.count(Difference::Action::Delete) <= kEssentialRowsMax;
+    for (const auto& each : drift.differences) {
+        if (each.action == Difference::Action::Unlisted)
+            continue;
+        const operations::PlanLine line{labelOfDifference(each), each.actual, each.declared, each.note};
+        plan.lines.append(altersFew && each.action != Difference::Action::Create ? operations::essential(line) : line);
+    }
     if (plan.undo && drift.changes.size() > 1 && !plan.undoIsPartial)
         plan.undoText = plan.losses.isEmpty()
                             ? Text::tr("Undo takes back all steps, unless something has changed since.")

@@ -71,6 +71,17 @@ private slots:
                  "Cannot be undone.\n"_s);
     }
 
+    void aBatchNamesItsReadersAndProducersOnce() {
+        using Kind = models::operations::Affected::Kind;
+        auto plan = planWithRows(0);
+        plan.warnings = {u"orders: 1 group reads it: billing"_s, u"orders: It is written to."_s};
+        plan.affected = {{Kind::Group, u"billing"_s, u"orders: It is running."_s, true, u"1 group reads it: billing"_s},
+                         {Kind::Producers, u"Producers"_s, u"orders: They write."_s, true, u"It is written to."_s}};
+        QCOMPARE(app::commands::planText(plan, {}),
+                 u"Change\nIt will change.\nAffects billing: orders: It is running.\n"
+                 "Warning: orders: It is written to.\nCannot be undone.\n"_s);
+    }
+
     void aShortPlanLeavesOutOnlyWhatIsRoutine() {
         auto plan = planWithRows(1);
         plan.lines.append(models::operations::routine({u"size"_s, {}, u"12 B"_s}));

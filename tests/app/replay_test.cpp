@@ -200,6 +200,7 @@ private slots:
         const auto sent = tests::samsa(command);
         QVERIFY2(sent.code == 0 && !sent.err.contains("Warning"), sent.err);
         QVERIFY2(sent.err.contains(" more (--details shows all)\n"), sent.err);
+        QVERIFY2(sent.err.contains("value.e = 2") && sent.err.contains("without value.trace"), sent.err);
         QVERIFY2(sent.err.contains("12 messages arrived, 456 B;"), sent.err); // keys of 7 and values of 31 bytes
         const auto later = tests::samsa(command + asJava);
         QVERIFY2(later.err.contains("Warning: The keys of to were placed by the CRC32 partitioner"), later.err);

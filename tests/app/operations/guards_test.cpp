@@ -411,6 +411,16 @@ private slots:
         QVERIFY2(said.contains("offset 0: value.email") && !said.contains("a@b.test"), said.constData());
     }
 
+    void aShortPlanOfAStateShowsItsUpdates() {
+        VERIFY_SAYS(u"topic create wide.z --partitions 1 --yes -c staging"_s, 0, "wide.z");
+        QByteArray state = "topics:\n";
+        for (int i = 0; i < 12; ++i)
+            state += "  wide.a" + QByteArray::number(i) + ": {partitions: 1}\n";
+        state += "  wide.z: {partitions: 2}\n";
+        write(u"wide.yaml"_s, state);
+        VERIFY_SAYS(u"state apply wide.yaml --prefix wide. --plan -c staging"_s, 0, "Topic wide.z, partitions");
+    }
+
     void aSavedPlanIsAppliedExactlyOrNotAtAll() {
         VERIFY_SAYS(u"topic create shop.old --partitions 1 --yes -c staging"_s, 0, "shop.old");
         VERIFY_SAYS(u"send -c staging -t shop.old --yes x"_s, 0, "shop.old");
