@@ -156,6 +156,21 @@ void describeConsequence(const SettingTransition& setting, operations::Plan& pla
             plan.warnings.append(warning);
 }
 
+/// Warns if a higher min.insync.replicas is already out of reach, as it is while a broker is down.
+void warnOfMissingReplicas(operations::Context& context, const QString& topic, const SettingTransition& setting,
+                           operations::Plan& plan) {
+    const qsizetype needed = setting.after.value_or(QString()).toInt();
+    if (setting.name != u"min.insync.replicas" || needed <= setting.before.value_or(QString()).toInt())
+        return;
+    // Newer brokers never require more replicas than a partition has.
+    const auto fallsShort = [needed](const client::PartitionState& each) {
+        return each.inSync.size() < std::min(needed, each.replicas.size());
+    };
+    if (const auto state = findTopic(context, topic, {}); state && std::ranges::any_of(state->partitions, fallsShort))
+        plan.warnings.append(
+            Text::tr("Too few replicas are in sync now, so producers with acks=all will fail at once."));
+}
+
 QString nounOf(ResourceKind kind) {
     return kind == ResourceKind::Broker ? u"broker"_s : kind == ResourceKind::Group ? u"group"_s : u"topic"_s;
 }
@@ -434,6 +449,8 @@ Result<operations::Plan> AlterConfig::plan(operations::Context& context) const {
         transitions.append(transition);
         plan.lines.append(transition.line());
         describeConsequence(transition, plan);
+        if (resource.kind == ResourceKind::Topic)
+            warnOfMissingReplicas(context, resource.name, transition, plan);
         facts.append(setting.name + u'=' + entry->value.value_or(QString()) + (transition.wasSet ? QString() : u"*"_s));
         if (transition.before)
             before.insert(setting.name, *transition.before);

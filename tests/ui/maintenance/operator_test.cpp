@@ -430,6 +430,11 @@ private slots:
         QVERIFY(!m_rig->apply(UnregisterBroker{3}));
         m_cluster->killNode(2);
         EVENTUALLY(stateOf(topic).inSync == QList{3});
+        const AlterConfig stricter{{client::ResourceKind::Topic, topic},
+                                   {{client::ConfigChange::Op::Set, u"min.insync.replicas"_s, u"2"_s}}};
+        QStringList warnings;
+        m_rig->changes.plan(Change(stricter), this, [&](const auto& plan) { warnings = plan.value().warnings; });
+        EVENTUALLY(warnings.join(u' ').contains(u"will fail at once"));
         m_cluster->killNode(3);
         EVENTUALLY(stateOf(topic).leader < 0);
         QVERIFY(m_cluster->startNode(2));
