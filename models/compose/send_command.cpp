@@ -50,7 +50,7 @@ Result<Draft> templateDraft(const QString& name, operations::Context& context) {
 Result<QString> textOfFile(const Arguments& arguments, const QString& name) {
     auto text = arguments.fileText(name);
     if (!text)
-        text.error().why = Text::tr("%1. To send binary data, use samsa topic send --value-file").arg(text.error().why);
+        text.error().why = Text::tr("%1. To send binary data, use samsa topic send").arg(text.error().why);
     return text;
 }
 

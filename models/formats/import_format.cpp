@@ -190,7 +190,7 @@ MessageRead messageAsItIs(const ImportUnit& unit, const ImportFormat& format, QS
         return std::nullopt;
     if (!format.hasRawBytes && !unit.isKnownValid && !serdes::isUtf8(unit.text))
         return std::unexpected(
-            Text::tr("It is not UTF-8 text. Choose the file's encoding (--encoding), or save the file as UTF-8."));
+            Text::tr("It is not UTF-8 text. Save the file as UTF-8, or import it with its encoding (--encoding)."));
     if (format.framing == Framing::Rows)
         return messageOfRow(unit, format, caveats, notes);
     client::Record record;
