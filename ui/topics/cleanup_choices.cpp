@@ -25,7 +25,6 @@ using models::topics::settingValueWithUnit;
 namespace {
 
 constexpr qint64 kOneHourMs = 3'600'000, kOneDayMs = 24 * kOneHourMs;
-constexpr int kFieldsPerChoice = 3;
 
 struct CleanupField {
     QString label;
@@ -82,7 +81,12 @@ CleanupChoices::CleanupChoices(models::topics::SettingTableModel* settings, bool
 void CleanupChoices::addChoice(const QString& policy, const QString& title, const QString& note,
                                const QStringList& settings) {
     auto* row = new QWidget(this);
-    Choice choice{policy, row, new QRadioButton(title, row), new widgets::PillLabel(tr("in use now"), {}, row), {}};
+    Choice choice{.policy = policy,
+                  .row = row,
+                  .button = new QRadioButton(title, row),
+                  .inUse = new widgets::PillLabel(tr("in use now"), {}, row),
+                  .form = new QWidget(row),
+                  .fields = {}};
     choice.button->setAccessibleDescription(note);
     QFont strong; // Only its weight is set, so its size follows the application's.
     strong.setWeight(theme::of(this).font(theme::Face::Strong).weight());
@@ -95,27 +99,25 @@ void CleanupChoices::addChoice(const QString& policy, const QString& title, cons
     head->addWidget(aside, 1);
     head->addWidget(choice.inUse);
 
-    auto* grid = new QGridLayout;
-    grid->setContentsMargins(24, 0, 0, 0);
+    auto* grid = new QGridLayout(choice.form);
+    grid->setContentsMargins(24, 4, 0, 2);
     grid->setVerticalSpacing(3);
-    for (int i = 0; i < kFieldsPerChoice; ++i)
-        grid->setColumnStretch(i, 1);
     for (int i = 0; i < settings.size(); ++i) {
-        auto* label =
-            new widgets::PlainLabel(cleanupField(settings[i]).label, row, theme::Face::Small, theme::Ink::Secondary);
+        grid->setColumnStretch(i, 1);
+        auto* label = new widgets::PlainLabel(cleanupField(settings[i]).label, choice.form, theme::Face::Small,
+                                              theme::Ink::Secondary);
         label->setWordWrap(true);
-        choice.fields.append({settings[i], makeField(settings[i], label->text(), row)});
+        choice.fields.append({settings[i], makeField(settings[i], label->text(), choice.form)});
         label->setAlignment(Qt::AlignLeading | Qt::AlignBottom);
         grid->addWidget(label, 0, i);
         grid->addWidget(choice.fields.last().box, 1, i);
     }
     auto* column = new QVBoxLayout(row);
-    column->setContentsMargins(14, theme::kGap, 14, 10);
+    column->setContentsMargins(14, theme::kGap, 14, theme::kGap);
     column->setSpacing(0);
     column->addStretch(1);
     column->addLayout(head);
-    column->addSpacing(4);
-    column->addLayout(grid);
+    column->addWidget(choice.form);
     column->addStretch(1);
     grid->setHorizontalSpacing(theme::kGap);
     head->setSpacing(theme::kGap);
@@ -183,6 +185,7 @@ void CleanupChoices::refresh() {
         choice.button->setChecked(choice.policy == chosen);
         choice.button->setEnabled(isEditable(u"cleanup.policy"_s));
         choice.inUse->setVisible(choice.policy == inUse);
+        choice.form->setVisible(choice.policy == chosen);
         for (auto& field : choice.fields) {
             const QString value = values.value(field.setting);
             const bool isActive = choice.policy == chosen && isEditable(field.setting);

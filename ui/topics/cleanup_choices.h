@@ -45,6 +45,7 @@ private:
         QWidget* row;
         QRadioButton* button;
         QWidget* inUse;
+        QWidget* form; ///< Holds the fields. Only that of the chosen policy is shown.
         QList<Field> fields;
     };
     void addChoice(const QString& policy, const QString& title, const QString& note, const QStringList& settings);

@@ -250,7 +250,10 @@ private slots:
         QTest::keyClicks(enabled<QComboBox>(u"Delete after"_s)->lineEdit(), u" d"_s);
         QCOMPARE(edits(), u"retention.ms=259200000"_s);
         QCOMPARE(enabled<QComboBox>(u"Delete after"_s)->currentText(), u"3 d"_s);
+        const auto* deleteAfter = enabled<QComboBox>(u"Delete after"_s);
+        QVERIFY(deleteAfter->isVisible());
         enabled<QRadioButton>(u"Keep the latest for each key"_s)->click();
+        QVERIFY(!deleteAfter->isVisible() && enabled<QComboBox>(u"Compact within"_s)->isVisible());
         QCOMPARE(edits(), u"cleanup.policy=compact max.compaction.lag.ms=86400000"_s);
         QCOMPARE(review->text(), u"Review 2 change(s)…"_s);
         QCOMPARE(enabled<QComboBox>(u"Compact within"_s)->currentText(), u"1 day"_s);
