@@ -26,7 +26,7 @@ constexpr KindSpec::Recovery kAfterLoss{15 * kMinuteMs, 60 * kMinuteMs};
 constexpr KindText kBrokersScope{QT_TRANSLATE_NOOP("Problem", "brokers")};
 constexpr KindText kPartitionsScope{QT_TRANSLATE_NOOP("Problem", "partitions")};
 constexpr KindText kGroupsScope{QT_TRANSLATE_NOOP("Problem", "consumer groups")};
-constexpr KindText kPartitionsBadge{QT_TRANSLATE_N_NOOP("Problem", "%1 partition(s)")};
+constexpr KindText kDegradedBadge{QT_TRANSLATE_NOOP("Problem", "%1 degraded")};
 constexpr KindText kFailedBadge{QT_TRANSLATE_NOOP("Problem", "%1 failed")};
 constexpr KindText kShowBrokers{QT_TRANSLATE_NOOP("Problem", "Show brokers")};
 constexpr KindText kShowTopics{QT_TRANSLATE_NOOP("Problem", "Show topics")};
@@ -114,7 +114,7 @@ constexpr std::array kKindTable{
              .title = {QT_TRANSLATE_NOOP("Problem", "Offline partitions")},
              .scope = kPartitionsScope,
              .present = {QT_TRANSLATE_NOOP("Problem", "Partitions are offline.")},
-             .badge = kPartitionsBadge,
+             .badge = {QT_TRANSLATE_NOOP("Problem", "%1 offline")},
              .detailed = details::ofOffline,
              .button = kShowTopics,
              .page = "topics",
@@ -128,7 +128,7 @@ constexpr std::array kKindTable{
              .title = {QT_TRANSLATE_NOOP("Problem", "Partitions under min ISR")},
              .scope = kPartitionsScope,
              .present = {QT_TRANSLATE_NOOP("Problem", "Partitions are under min ISR.")},
-             .badge = kPartitionsBadge,
+             .badge = kDegradedBadge,
              .detailed = details::ofUnderMinIsr,
              .button = kShowTopics,
              .page = "topics",
@@ -142,7 +142,7 @@ constexpr std::array kKindTable{
              .title = {QT_TRANSLATE_NOOP("Problem", "Under-replicated partitions")},
              .scope = kPartitionsScope,
              .present = {QT_TRANSLATE_NOOP("Problem", "Partitions are under-replicated.")},
-             .badge = kPartitionsBadge,
+             .badge = kDegradedBadge,
              .detailed = details::ofUnderReplicated,
              .button = kShowTopics,
              .page = "topics",

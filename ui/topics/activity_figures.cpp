@@ -236,7 +236,7 @@ models::Summary summaryOfActivity(const TopicActivity& activity, qint64 nowMs) {
             .value = lastMessageText(activity, newestMs, nowMs),
             .doubt = isLastKnown ? QString() : ActivityText::tr("Not every partition's newest message is known.")});
     if (activity.retentionMs != 0)
-        summary.figures.append(models::SummaryFigure{.title = ActivityText::tr("Retention"),
+        summary.figures.append(models::SummaryFigure{.title = ActivityText::tr("Retention by age"),
                                                      .value = activity.retentionMs < 0
                                                                   ? ActivityText::tr("no time limit")
                                                                   : format::duration(activity.retentionMs)});

@@ -82,7 +82,7 @@ private slots:
         QVERIFY(attention.problems[0].button.place == models::problems::Place(u"groups"_s, u"warehouse"_s));
         QCOMPARE(attention.problems[0].badge, u"1 stalled"_s);
         QCOMPARE(attention.problems[0].sinceMs, 4000);
-        QCOMPARE(attention.problems[1].badge, u"14 partition(s)"_s);
+        QCOMPARE(attention.problems[1].badge, u"14 degraded"_s);
     }
 
     void aGroupIsWordedByItsDiagnosisUnlessManyAreFolded() {
