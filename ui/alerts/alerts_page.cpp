@@ -221,6 +221,8 @@ shell::PageHeader AlertsPage::header() const {
 }
 
 QStringList AlertsPage::status() const {
+    if (m_rules->rowCount() == 0)
+        return {};
     return {tr("%n rule(s)", nullptr, m_rules->rowCount())};
 }
 

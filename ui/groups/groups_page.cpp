@@ -297,6 +297,8 @@ QStringList GroupsPage::status() const {
     const models::Figure lag = groups->totalLag();
     if (lag.value < 0)
         return {tr("the lag of the groups is unknown")};
+    if (lag.value == 0 && lag.certainty.isExact())
+        return {};
     return {models::qualified(
         tr("%1 message(s) behind in all groups", nullptr, widgets::many(lag.value)).arg(format::count(lag.value)),
         lag.certainty)};

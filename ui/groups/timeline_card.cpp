@@ -35,6 +35,7 @@ TimelineCard::TimelineCard(const models::series::MetricsStore* measured, charts:
     , m_lag(new TimeChart(tr("Lag"), charts::Unit::Messages, measured, axis, this))
     , m_rates(new TimeChart(tr("Written and read"), charts::Unit::MessagesPerSecond, measured, axis, this))
     , m_ratesUnit(new widgets::PlainLabel({}, this, theme::Face::Small, theme::Ink::Secondary))
+    , m_lineAboveLanes(widgets::hairline(this))
     , m_lanes(new EventLanes(m_rates, axis, this)) {
     setAccessibleName(tr("Timeline"));
     body()->setContentsMargins(14, 7, 14, 5);
@@ -46,7 +47,7 @@ TimelineCard::TimelineCard(const models::series::MetricsStore* measured, charts:
     addChart(m_lag, tr("Lag"), new widgets::PlainLabel(tr("messages"), this, theme::Face::Small, theme::Ink::Secondary),
              new charts::PastStatus(past, this));
     addChart(m_rates, tr("Written and read"), m_ratesUnit, m_rates->inlineLegend());
-    body()->addWidget(widgets::hairline(this));
+    body()->addWidget(m_lineAboveLanes);
     body()->addWidget(m_lanes);
     connect(past, &PastRequest::changed, this, [this, past] {
         for (auto* chart : {m_lag, m_rates})
@@ -91,6 +92,8 @@ QList<models::report::Chart> TimelineCard::chartsForReport() const {
 
 void TimelineCard::showEvents(const GroupEvents& events) {
     m_lanes->setEvents(events);
+    m_lanes->setVisible(!events.isEmpty());
+    m_lineAboveLanes->setVisible(!events.isEmpty());
     QList<models::series::Mark> named;
     QList<models::series::Mark> unnamed;
     for (const auto& event : events) {

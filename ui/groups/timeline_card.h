@@ -40,6 +40,7 @@ private:
     charts::TimeChart* m_lag;
     charts::TimeChart* m_rates;
     widgets::PlainLabel* m_ratesUnit;
+    QWidget* m_lineAboveLanes;
     EventLanes* m_lanes;
 };
 

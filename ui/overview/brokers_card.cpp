@@ -44,11 +44,6 @@ QList<BrokerFigure> figuresOfBrokers(const QList<BrokerFacts>& brokers, double w
         figures.append({BrokersCard::tr("Written"), format::rate(written)});
     if (knowsBytes)
         figures.append({BrokersCard::tr("On disk"), format::bytes(bytes)});
-    if (knowsBytes && brokers.size() > 1) {
-        const BrokerFacts& largest = *std::ranges::max_element(brokers, {}, &BrokerFacts::bytes);
-        figures.append({BrokersCard::tr("Largest"),
-                        BrokersCard::tr("Broker %1 (%2)").arg(largest.id).arg(format::bytes(largest.bytes))});
-    }
     return figures;
 }
 

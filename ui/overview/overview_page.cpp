@@ -649,7 +649,8 @@ QStringList OverviewPage::status() const {
     if (!addresses.isEmpty())
         parts.append(addresses.join(QStringLiteral(", ")));
     if (cluster) {
-        parts.append(cluster->engine == QLatin1String("apache") ? tr("Apache Kafka") : tr("Samsa's engine"));
+        if (cluster->engine == QLatin1String("apache"))
+            parts.append(tr("Apache Kafka"));
         if (cluster->up && cluster->registry)
             parts.append(tr("schema registry at %1").arg(cluster->registry->url));
         if (cluster->secure)

@@ -145,8 +145,7 @@ void ComparePage::showChoices() {
     if (!m_options.source.isEmpty())
         return;
     m_states->state()->showEmpty(names.isEmpty() ? tr("There is no other cluster") : tr("No cluster is chosen"),
-                                 names.isEmpty() ? tr("Add a connection, or start a local cluster.")
-                                                 : tr("Choose a cluster to compare this one with."),
+                                 names.isEmpty() ? tr("Add a connection, or start a local cluster.") : QString(),
                                  nullptr, u"cluster"_s);
 }
 

@@ -233,16 +233,15 @@ shell::PageHeader TopicsPage::header() const {
         if (const int hidden = brokers ? static_cast<int>(brokers->visibility.hiddenTopics.size()) : 0; hidden > 0)
             header.pills.append({tr("%Ln topic(s) not visible", nullptr, hidden), theme::Tone::Info,
                                  tr("This login is not allowed to describe them, so they are not listed or counted.")});
-        // Both counts cover only the listed topics, so Kafka's internal partitions do not inflate them.
-        int shown = 0, partitions = 0;
+        // Only the listed topics count, so Kafka's internal partitions do not inflate the figure.
+        int partitions = 0;
         for (const auto& topic : topics->topics) {
             if (topic.internal && !listsInternal)
                 continue;
-            ++shown;
             partitions += static_cast<int>(topic.partitions.size());
         }
-        header.pills.append({tr("%Ln topic(s)", nullptr, shown)});
-        header.pills.append({tr("%Ln partition(s)", nullptr, partitions)});
+        if (partitions > 0)
+            header.pills.append({tr("%Ln partition(s)", nullptr, partitions)});
         if (topics->moving > 0)
             header.pills.append({tr("%Ln partition(s) moving", nullptr, topics->moving),
                                  theme::Tone::Info,

@@ -333,6 +333,9 @@ private slots:
         events.append({.kind = Event::Kind::Skipped, .timeMs = kJoinedMs + 61'000, .label = u"Skipped"_s});
         card.showEvents(events);
         QCOMPARE(lanes->marks().first().text, u"Skipped +2"_s);
+        QVERIFY(lanes->isVisible());
+        card.showEvents({});
+        QVERIFY(!lanes->isVisible());
     }
 
     void anUpperBoundIsRoundedUp() {

@@ -183,10 +183,10 @@ private slots:
         SessionFiller::setState(*m_session, session::SessionState::Connected);
         m_page->open({u"payments"_s, u"topics"_s, {}, {}});
         const auto pills = m_page->header().pills;
-        QCOMPARE(pills.size(), 4);
+        QCOMPARE(pills.size(), 3);
         QVERIFY(pills[0].text == u"6 partition(s) under min ISR" && pills[0].tone == ui::theme::Tone::Bad);
         QCOMPARE(pills[1].text, u"31 under-replicated partition(s) (+50 internal)"_s);
-        QCOMPARE(pills[3].text, u"31 partition(s)"_s);
+        QCOMPARE(pills[2].text, u"31 partition(s)"_s);
         m_page->open(pills[0].place);
         QTRY_COMPARE(list()->shownCount(), 1);
         QCOMPARE(list()->model()->index(0, 0).data().toString(), u"orders"_s);
@@ -208,7 +208,8 @@ private slots:
         SessionFiller::setState(*m_session, session::SessionState::Stale,
                                 {ErrorCode::Unreachable, {}, u"refused"_s, 0});
         QTRY_COMPARE(state(), u"state unknown"_s);
-        QVERIFY(m_page->header().pills.first().tone != ui::theme::Tone::Good);
+        for (const auto& pill : m_page->header().pills)
+            QVERIFY(pill.tone != ui::theme::Tone::Good);
     }
 
     void aBoundIsMarkedInTheWindowAndSignedInATerminal() {
