@@ -115,8 +115,9 @@ QGridLayout* linesTable(const QList<PlanLine>& lines, const PlanText& plan, QWid
     add(isNew ? PlanBody::tr("New") : PlanBody::tr("After"), 0, After, Ink::Tertiary, Face::SmallMedium);
     if (plan.isNarrow) {
         grid->setHorizontalSpacing(theme::kGap);
-        for (const auto column : {What, Before, After})
-            grid->setColumnStretch(column, 1);
+        grid->setColumnStretch(What, 1);
+        grid->setColumnStretch(Before, isNew ? 0 : 1);
+        grid->setColumnStretch(After, isNew ? 2 : 1);
     } else {
         grid->setColumnMinimumWidth(What, kPlanNameWidth);
         grid->setColumnStretch(Note, 1);
