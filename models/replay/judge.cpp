@@ -17,9 +17,14 @@ QList<Finding> judge(const Order& order, const SourceFacts& source, const Target
     const auto add = [&all](Level level, const QString& text) { all.append({level, text}); };
     for (const auto& caveat : source.file.caveats)
         add(Level::Warning, caveat);
-    for (const auto& [line, problem] : source.file.problems)
+    QStringList named; // A wrong encoding gives every line the same problem.
+    for (const auto& [line, problem] : source.file.problems) {
+        if (named.contains(problem))
+            continue;
+        named.append(problem);
         add(Level::Blocker, Text::tr("Line %1: %2").arg(format::count(line), problem));
-    if (const qint64 more = source.file.problemCount - source.file.problems.size(); more > 0)
+    }
+    if (const qint64 more = source.file.problemCount - named.size(); more > 0)
         add(Level::Blocker,
             (more == 1 ? Text::tr("%1 more line is not a message.") : Text::tr("%1 more lines are not messages."))
                 .arg(format::count(more)));

@@ -36,6 +36,8 @@ void FilePreview::look(const QString& path, const models::formats::ImportOptions
     setInk(theme::Ink::Secondary);
     if (path.isEmpty())
         setText(tr("JSON, CSV, lines of text, or the export of another tool."));
+    else if (!QFileInfo::exists(path))
+        setText(tr("There is no such file."));
     if (!QFileInfo(path).isFile())
         return;
     setText(tr("Reading the file…"));
@@ -61,6 +63,8 @@ void FilePreview::tell(const models::Result<FileFacts>& facts) {
         lines.first() += tr(", %1 without a key").arg(models::format::count(facts->keyless));
     for (const auto& record : facts->first)
         lines.append(models::replay::describe(record));
+    if (facts->messages == 0 && facts->problemCount > 0)
+        lines.clear();
     if (facts->problemCount > 0)
         lines.append(tr("Line %1: %2")
                          .arg(models::format::count(facts->problems.first().first),

@@ -326,8 +326,9 @@ private slots:
     void aFileInAnotherEncodingNeedsThatChoice() {
         createTopic(u"cities"_s);
         auto at = open({u"here"_s, u"import"_s, u"cities"_s, {}});
-        at->named<QLineEdit>("File")->setText(writeFile("cities.csv", "id;city\n1;K\xF6ln\n"));
+        at->named<QLineEdit>("File")->setText(writeFile("cities.csv", "id;city\n1;K\xF6ln\n2;Malm\xF6\n"));
         VERIFY_ON(at, at->comesToSay(u"Line 2: It is not UTF-8 text."_s));
+        VERIFY_ON(at, at->comesToSay(u"1 more line is not a message."_s) && !at->said().contains(u"Line 3:"));
         QVERIFY(!at->action("apply")->isEnabled());
         at->choose("Encoding", u"Windows-1252"_s);
         VERIFY_ON(at, at->comesToSay(u"Köln"_s) && at->getsPlan());
