@@ -85,6 +85,8 @@ Result<QStringList> topicsMatching(const QStringList& patterns, operations::Cont
         for (const auto& topic : metadata.topics)
             if (topic.name == pattern || (matchesGlob(pattern, topic.name) && !isInternalTopic(topic.name)))
                 topics.append(topic.name);
+        if (topics.isEmpty() && patterns.isEmpty())
+            return fail(ErrorCode::NotFound, {}, TraceText::tr("This login sees no topics to search."));
         if (topics.size() == before)
             return fail(ErrorCode::NotFound, pattern,
                         TraceText::tr("no topic that this login can see has such a name"));

@@ -120,7 +120,8 @@ void CheckupPage::showContent() {
                       {finding.rule}}});
     m_model->setRows(rows);
     const QString since = models::format::clock(checkup.sinceMs, false);
-    m_table->setEmptyText(tr("Nothing found since %1.").arg(since));
+    m_table->setEmptyText(checkup.findings.isEmpty() ? tr("No client has been checked yet.")
+                                                     : tr("Nothing found since %1.").arg(since));
     m_list->setNote(Wording::summaryOf(m_findings));
     m_gaps->setText(Wording::gapsOf(checkup), theme::Ink::Warn);
     if (!m_table->currentIndex().isValid() && !rows.isEmpty()) {

@@ -227,7 +227,9 @@ void ExperimentsPage::showFindings() {
                      .title = aside(tr("%1 more").arg(problems - kFindingsShown)),
                      .buttons = {{tr("Show all"), tr("Show the whole check-up"),
                                   [this] { context().go(placeOf(u"checkup"_s)); }, true}}});
-    if (rows.isEmpty())
+    if (checkup.findings.isEmpty())
+        rows.append(placeholder(Part::Checkup, tr("No client has been checked yet.")));
+    else if (rows.isEmpty())
         rows.append(placeholder(Part::Checkup,
                                 tr("No problem found since %1.").arg(models::format::clock(checkup.sinceMs, false))));
     m_findings.card->setNote(Wording::summaryOf(checkup.findings));
