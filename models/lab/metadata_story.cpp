@@ -321,8 +321,7 @@ Summary MetadataStory::summary() const {
         const QString& type = event.records.first().type;
         return type != u"NoOpRecord" && type != u"ProducerIdsRecord";
     });
-    Summary summary{LabText::tr("Latest: %1").arg((latest != m_events.crend() ? *latest : m_events.last()).sentence()),
-                    {LabText::tr("The controller records each change of brokers, topics and settings here.")}};
+    Summary summary{LabText::tr("Latest: %1").arg((latest != m_events.crend() ? *latest : m_events.last()).sentence())};
     if (m_events.first().number > 0)
         summary.sentences.append(
             LabText::tr("The list starts at offset %1.").arg(format::count(m_events.first().records.first().offset)));

@@ -27,8 +27,7 @@ constexpr int kTwoColumns = 860; ///< below, the test stands under the form
 } // namespace
 
 ConnectionDialog::ConnectionDialog(const ConnectionProfile& profile, SecretService* secrets, QWidget* near)
-    : Dialog(profile.id.isEmpty() ? tr("Add a connection") : tr("Connection %1").arg(profile.name),
-             profile.id.isEmpty() ? tr("Paste what you have, or fill in the form.") : QString(), near)
+    : Dialog(profile.id.isEmpty() ? tr("Add a connection") : tr("Connection %1").arg(profile.name), QString(), near)
     , m_profile(profile)
     , m_secrets(secrets) {
     setBodyMargins(false);

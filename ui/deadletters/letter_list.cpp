@@ -72,7 +72,7 @@ QLayout* LetterList::makeTopRow(QAction* send, QAction* ticket, QWidget* parent)
     m_filter = filter;
     m_count = new widgets::PlainLabel({}, parent, theme::Face::Small, theme::Ink::Secondary);
     auto* row = new QHBoxLayout;
-    row->setContentsMargins(theme::kGap, theme::kGap, theme::kGap, 0);
+    row->setContentsMargins(theme::kGap, theme::kGap, theme::kGap, theme::kGap / 2);
     row->setSpacing(theme::kGap);
     row->addWidget(filter, 1);
     row->addWidget(m_count->shrinkable());
@@ -239,6 +239,7 @@ void LetterList::countTicks() {
     m_count->setText(m_tickedCount == listed
                          ? tr("%1 of %2 ticked").arg(count, models::format::count(rows.size()))
                          : tr("%1 ticked (%2 in this list)").arg(count, models::format::count(listed)));
+    m_count->setVisible(m_tickedCount != listed || listed != rows.size()); // Otherwise the button has the count.
     m_table->showTicks(listed == 0 ? Qt::Unchecked : listed == rows.size() ? Qt::Checked : Qt::PartiallyChecked);
     emit ticksChanged();
 }

@@ -372,7 +372,7 @@ void TimelineCard::fill() {
     m_rowTones = tones;
     m_model->setRows(rows);
     m_table->setEmptyText(m_entries.isEmpty() ? tr("Faults, elections and rebalances appear here as they happen.")
-                                              : tr("Nothing of this kind happened in this range."));
+                                              : tr("No event matches in this period."));
 }
 
 } // namespace ui::lab

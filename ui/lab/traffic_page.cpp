@@ -423,7 +423,7 @@ void TrafficPage::showContent() {
     m_payloads->setChecked(m_payloads->isChecked() && masked.isEmpty());
     m_payloadNote->setText(!masked.isEmpty()         ? masked
                            : m_payloads->isChecked() ? tr("Captured from now on")
-                                                     : tr("Not captured"));
+                                                     : QString());
     m_table->setEmptyText(m_error                  ? shell::whatFailed(*m_error)
                           : !m_exchanges.isEmpty() ? tr("No request matches the filter.")
                           : m_paused               ? tr("The list is paused.")

@@ -127,7 +127,7 @@ void CopyPage::makeOptionSections() {
         showOptionSections();
         m_schemas->setFocus();
     });
-    m_optionsFold->addWidget(new widgets::Button(unfold, theme::ButtonKind::Quiet, m_optionsFold->parentWidget()), 0,
+    m_optionsFold->addWidget(new widgets::Button(unfold, theme::ButtonKind::Normal, m_optionsFold->parentWidget()), 0,
                              Qt::AlignLeading);
     const auto option = [this](const QString& title, auto make) {
         auto* layout = m_optionSections.emplaceBack(addSection(title));

@@ -235,7 +235,7 @@ void SchemasPage::refreshState() {
         state->showEmpty(tr("No schema registry"),
                          m_session->config().local ? tr("It stores your producers' Avro, Protobuf and JSON schemas.")
                                                    : tr("Enter its address in the connection."),
-                         edit, u"message"_s);
+                         edit, u"schemas"_s);
         break;
     }
     case SubjectCatalog::State::Asking:

@@ -17,7 +17,7 @@ namespace {
 using namespace Qt::StringLiterals;
 
 constexpr int kStepTop = 12, kStepLine = 20, kStepMark = 26, kStepIcon = 14;
-constexpr int kStepTimeWidth = 124, kNarrowTimeWidth = 96, kNarrowStory = 480;
+constexpr int kStepTimeWidth = 124, kNarrowTimeWidth = 108, kNarrowStory = 480;
 
 std::pair<QString, theme::Tone> markOf(const StoryView::Row& row) {
     using enum models::trace::Step::Kind;
