@@ -11,6 +11,8 @@ namespace {
 
 /// Overdue lanes have this many rows to themselves. Then they share with the others, so that they cannot hide those.
 constexpr int kOverdueRowsMax = 300;
+/// A window that opens backward begins with up to this many rows that are newer than everything in overdue lanes.
+constexpr std::size_t kNewestRowsMax = 10;
 /// Late records with old timestamps are common, and a longer look would pull everything before them out of order.
 constexpr std::size_t kLookAheadRecords = 16;
 /// So many pieces are read to find the start of a run of late records. A lane with a longer run is overdue.
@@ -231,6 +233,12 @@ WindowCore::PartitionWindow* WindowCore::nextBackward() {
     if (best == nullptr)
         return nullptr;
     const qint64 nextMs = best->behind.back().timestampMs;
+    const auto hasNewer = [nextMs](const auto& each) {
+        return !each.second.behind.empty() && each.second.newestBehindMs.back() > nextMs;
+    };
+    if (m_rows.size() < kNewestRowsMax && nextMs <= m_latestPlausibleMs &&
+        std::ranges::none_of(m_partitionWindows, hasNewer))
+        return best;
     return takeTurn(best, m_backwardStreak, [&](const PartitionWindow& part) {
         return !part.behind.empty() &&
                (part.newestBehindMs.back() > nextMs ||

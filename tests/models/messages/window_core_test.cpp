@@ -222,6 +222,17 @@ private slots:
         QVERIFY(unique(core));
     }
 
+    void aMessageSentAfterAReplayIsTheLastRow() {
+        auto topic = FakeTopic::make(3, 600, 13, false);
+        for (const int partition : {0, 1, 2})
+            topic.append(partition, 20, 1500);
+        topic.append(1, 1, 500'000);
+        WindowCore core;
+        core.reset(topic.spans, {}, Order::Merged);
+        growBackward(core, topic, 800);
+        QCOMPARE(core.rows().back().timestampMs, qint64(500'000));
+    }
+
     void aLateMessageInTheMiddleHidesNothing() {
         auto topic = FakeTopic::make(2, 3000, 11, false);
         topic.records[0][2500].timestampMs = 1;
