@@ -88,8 +88,11 @@ public:
             if (record.timestampMs > arrival.arrivedMs + kClockSlackMs ||
                 (isMixed && (source == nullptr || source == &entry)))
                 continue;
-            setSent(entry, arrival.isSentBack ? StepKind::SentBack : StepKind::SentAgain, arrival.sourceTopic,
-                    arrival.sentMs, isMixed);
+            // A tombstone that is based on a message deletes it, and does not send it again.
+            const StepKind kind = arrival.isSentBack                       ? StepKind::SentBack
+                                  : entry.step.kind == StepKind::Tombstone ? StepKind::Tombstone
+                                                                           : StepKind::SentAgain;
+            setSent(entry, kind, arrival.sourceTopic, arrival.sentMs, isMixed);
             m_loggedSources.insert(arrival.sourceTopic);
         }
     }

@@ -78,6 +78,14 @@ private slots:
         QCOMPARE(linesOf(story, u"O-1"_s, kNowMs).first().detail, u"total: 219.60"_s);
     }
 
+    void aDeletionIsNoResend() {
+        auto tombstone = hitAt(u"orders"_s, 9, kSentMs);
+        tombstone.record.value.reset();
+        const search::TraceResult found{{hitAt(u"orders"_s, 5), tombstone}};
+        const Sendings sendings{{{{u"orders"_s, 0}, {9, 9, 1}, u"orders"_s, false, kSentMs, kSentMs + 20}}, {}};
+        QVERIFY(headline(storyOf(found, sendings), kNowMs).startsWith(u"Last seen as a tombstone in orders"));
+    }
+
     void theHeadlineSaysHowFarAResendCame() {
         auto found = m_repaired;
         found.hits.append(hitAt(u"payments"_s, 0, kSentMs + 500));
