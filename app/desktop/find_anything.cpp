@@ -64,10 +64,36 @@ QStringList topicNames(const models::session::ClusterSession* session) {
     return names;
 }
 
+/// The IDs of a pasted column, whose line breaks have become spaces. It may begin with a heading.
+QList<PaletteItem> traceOfList(const QString& cluster, const QString& words) {
+    constexpr qsizetype kListIdsMin = 3;
+    constexpr qsizetype kWholeLengthMax = 16'000; // The field may have cut off a longer text.
+    const auto isId = [](const QString& word) {
+        return std::ranges::any_of(word, [](QChar c) { return c.isDigit() || c == u'@'; });
+    };
+    QStringList ids = words.split(u' ');
+    while (!ids.isEmpty() && !isId(ids.first()))
+        ids.removeFirst();
+    if (ids.size() < kListIdsMin || !std::ranges::all_of(ids, isId))
+        return {};
+    PaletteItem item;
+    item.kind = FindText::tr("Trace");
+    item.text = FindText::tr("Open Trace, and paste this long list there");
+    item.location = {cluster, u"trace"_s, {}, {}};
+    item.isLastResort = true;
+    if (words.size() <= kWholeLengthMax) {
+        item.text = FindText::tr("Trace these %1 IDs through all topics").arg(ids.size());
+        item.location.view = {{u"text"_s, ids.join(u'\n')}, {u"do"_s, u"run"_s}};
+    }
+    return {item};
+}
+
 /// Any single word may be an ID. One without a digit is offered last.
 QList<PaletteItem> traceOf(const QString& cluster, const QString& words) {
-    if (cluster.isEmpty() || words.size() < 3 || words.contains(u' '))
+    if (cluster.isEmpty() || words.size() < 3)
         return {};
+    if (words.contains(u' '))
+        return traceOfList(cluster, words);
     return {{.kind = FindText::tr("Trace"),
              .text = FindText::tr("Trace the ID %1 through all topics").arg(words),
              .note = {},

@@ -173,6 +173,9 @@ private slots:
         for (const QString& id : {u"O-4711"_s, u"ada@mail.test"_s})
             QCOMPARE(window.palette().itemsFor(id, u"flow"_s).first().location.view.value(u"text"_s), id);
         QCOMPARE(window.palette().itemsFor(u"quotas"_s, u"flow"_s).last().location.kind, u"trace"_s);
+        const auto forColumn = window.palette().itemsFor(u"Order ID\r\nO-1\r\nO-2\r\nO-3\r\n"_s, u"flow"_s);
+        QVERIFY(!forColumn.isEmpty());
+        QCOMPARE(forColumn.last().location.view.value(u"text"_s), u"O-1\nO-2\nO-3"_s);
     }
 };
 
