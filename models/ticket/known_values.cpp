@@ -90,7 +90,8 @@ QList<masking::PersonalPart> KnownValues::find(const QString& text, bool withSho
     const auto words = wordsIn(text);
     const auto counts = [&](const QString& value, const Known& known, qsizetype begin, qsizetype end) {
         if (isDigits(value) && value.size() < kUniqueDigitsMin)
-            return (withShortNumbers || known.isChosen) && !isJoined(text, begin, end);
+            return (withShortNumbers || known.isChosen) && !isJoined(text, begin, end) &&
+                   (known.isChosen || !text.sliced(begin, end - begin).contains(u':')); // 11:11 is a time.
         // A customer may be called Price or Long.
         const QString quoted = text.sliced(begin, end - begin);
         return !isInsideCode(text, begin, end) && (known.isChosen || !quoted.isLower() || !isPlainWord(quoted));

@@ -49,6 +49,13 @@ private slots:
     void init() { models::zone::set(u"UTC"_s); }
     void cleanup() { models::zone::set({}); }
 
+    void aTimeIsNotTheEndOfACard() {
+        Evidence evidence;
+        evidence.sentences = QStringList{u"It failed at 11:11:45."_s};
+        evidence.background.append(messageOf("{`cardNumber`:`4111111111111111`}"));
+        check(ticketOf(evidence).text, u"[card"_s, u"11:11:45"_s);
+    }
+
     void removesFromValues_data() {
         addColumns();
         addRow(
