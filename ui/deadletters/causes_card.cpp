@@ -41,7 +41,7 @@ QString failedSentence(const Listing& listing, bool isComplete) {
 QString failedAgainSentence(const models::deadletters::OutcomeCounts& counts) {
     if (counts.open == 0)
         return counts.failedAgain == 1 ? CausesCard::tr("It was sent again and failed again.")
-                                       : CausesCard::tr("All were sent again and failed again.");
+                                       : CausesCard::tr("These were sent again and failed again.");
     return oneOrMany(counts.failedAgain, CausesCard::tr("1 of them was sent again and failed again."),
                      CausesCard::tr("%1 of them were sent again and failed again."));
 }
