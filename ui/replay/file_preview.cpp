@@ -3,19 +3,45 @@
 #include "models/base/flag_hints.h"
 #include "models/base/format.h"
 #include "models/base/future_then.h"
+#include "models/serdes/decode.h"
+#include "ui/widgets/label.h"
+#include "ui/widgets/plain_table_view.h"
 
+#include <QBoxLayout>
 #include <QFileInfo>
+#include <QHeaderView>
 
 namespace ui::replay {
 
+using namespace Qt::StringLiterals;
 using models::replay::FileFacts;
 using models::replay::ReplayControl;
 
+namespace {
+
+models::PlainCell previewCell(const std::optional<QByteArray>& bytes) {
+    constexpr qsizetype kBytesShown = 480;
+    return {bytes ? models::serdes::safeText(bytes->left(kBytesShown)) : u"null"_s};
+}
+
+} // namespace
+
 FilePreview::FilePreview(QWidget* parent)
-    : PlainLabel({}, parent, theme::Face::Small, theme::Ink::Secondary) {
-    setWordWrap(true);
-    asFormRow();
-    setAccessibleName(tr("File summary"));
+    : QWidget(parent)
+    , m_summary(new widgets::PlainLabel({}, this, theme::Face::Small, theme::Ink::Secondary))
+    , m_table(new widgets::PlainTableView(
+          tr("First messages"), {{{u"number"_s, u"#"_s, true}, {u"key"_s, tr("Key")}, {u"value"_s, tr("Value")}}},
+          {{u"number"_s, 48}, {u"key"_s, 100}, {u"value"_s, 160}}, u"value"_s, this)) {
+    m_summary->setWordWrap(true);
+    m_summary->asFormRow();
+    m_summary->setAccessibleName(tr("File summary"));
+    m_table->setSortingEnabled(false);
+    m_table->setCellStyle([](const QModelIndex&) { return widgets::CellStyle{.face = theme::Face::Mono}; });
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins({});
+    column->setSpacing(theme::kGap);
+    column->addWidget(m_summary);
+    column->addWidget(m_table);
     look({}, {});
 }
 
@@ -32,15 +58,16 @@ void FilePreview::stop() {
 void FilePreview::look(const QString& path, const models::formats::ImportOptions& options) {
     stop();
     const quint64 number = ++m_request;
-    setText({});
-    setInk(theme::Ink::Secondary);
+    showMessages({});
+    m_summary->setText({});
+    m_summary->setInk(theme::Ink::Secondary);
     if (path.isEmpty())
-        setText(tr("JSON, CSV, lines of text, or the export of another tool."));
+        m_summary->setText(tr("JSON, CSV, lines of text, or the export of another tool."));
     else if (!QFileInfo::exists(path))
-        setText(tr("There is no such file."));
+        m_summary->setText(tr("There is no such file."));
     if (!QFileInfo(path).isFile())
         return;
-    setText(tr("Reading the file…"));
+    m_summary->setText(tr("Reading the file…"));
     m_control = std::make_shared<ReplayControl>();
     models::task::then(models::replay::inspectFileAsync(path, options, m_control), this,
                        [this, number](const models::Result<FileFacts>& facts) {
@@ -52,8 +79,8 @@ void FilePreview::look(const QString& path, const models::formats::ImportOptions
 void FilePreview::tell(const models::Result<FileFacts>& facts) {
     m_control.reset();
     if (!facts) {
-        setInk(theme::Ink::Bad);
-        setText(models::withoutFlagHints(facts.error().why));
+        m_summary->setInk(theme::Ink::Bad);
+        m_summary->setText(models::withoutFlagHints(facts.error().why));
         return;
     }
     QStringList lines{models::replay::describe(*facts)};
@@ -61,16 +88,27 @@ void FilePreview::tell(const models::Result<FileFacts>& facts) {
         lines.first() += tr(", none with a key");
     else if (facts->keyless > 0)
         lines.first() += tr(", %1 without a key").arg(models::format::count(facts->keyless));
-    for (const auto& record : facts->first)
-        lines.append(models::replay::describe(record));
     if (facts->messages == 0 && facts->problemCount > 0)
         lines.clear();
     if (facts->problemCount > 0)
         lines.append(tr("Line %1: %2")
                          .arg(models::format::count(facts->problems.first().first),
                               models::withoutFlagHints(facts->problems.first().second)));
-    setInk(facts->problemCount > 0 ? theme::Ink::Bad : theme::Ink::Secondary);
-    setText(lines.join(u'\n'));
+    m_summary->setInk(facts->problemCount > 0 ? theme::Ink::Bad : theme::Ink::Secondary);
+    m_summary->setText(lines.join(u'\n'));
+    showMessages(facts->first);
+}
+
+void FilePreview::showMessages(const QList<models::client::Record>& records) {
+    models::PlainTable table;
+    for (const auto& record : records) {
+        const models::PlainCell number = models::countCell(table.rows.size() + 1);
+        table.rows.append(models::PlainRow{number.text, {number, previewCell(record.key), previewCell(record.value)}});
+    }
+    m_table->setRows(table);
+    m_table->setVisible(!records.isEmpty());
+    m_table->setFixedHeight(m_table->horizontalHeader()->sizeHint().height() + theme::kGap +
+                            static_cast<int>(records.size()) * theme::of(this).rowHeight());
 }
 
 } // namespace ui::replay

@@ -3,11 +3,17 @@
 // file is looked through elsewhere.
 
 #include "models/replay/file_source.h"
-#include "ui/widgets/label.h"
+
+#include <QWidget>
+
+namespace ui::widgets {
+class PlainLabel;
+class PlainTableView;
+} // namespace ui::widgets
 
 namespace ui::replay {
 
-class FilePreview : public widgets::PlainLabel {
+class FilePreview : public QWidget {
     Q_OBJECT
 public:
     explicit FilePreview(QWidget* parent = nullptr);
@@ -17,7 +23,11 @@ public:
 
 private:
     void tell(const models::Result<models::replay::FileFacts>& facts);
+    void showMessages(const QList<models::client::Record>& records);
     void stop();
+
+    widgets::PlainLabel* m_summary;
+    widgets::PlainTableView* m_table;
     std::shared_ptr<models::replay::ReplayControl> m_control; ///< of the look under way
     quint64 m_request = 0;                                    ///< a newer look drops an older answer
 };

@@ -15,6 +15,7 @@
 #include <QCheckBox>
 #include <QFileDialog>
 #include <QScopedValueRollback>
+#include <algorithm>
 
 namespace ui::replay {
 
@@ -26,6 +27,16 @@ const QString kImportFormKey = u"import/form"_s;
 
 // The entries of a box of subjects begin with these.
 constexpr int kAsTopicIndex = 0, kAsTextIndex = 1, kFirstSubjectIndex = 2;
+
+/// Whether a schema or a partitioner could be the answer to what the plan has found.
+bool needsImportOptions(const models::replay::Prepared& part) {
+    using models::sending::Finding;
+    return std::ranges::any_of(part.findings, [](const Finding& finding) {
+        return finding.kind == models::operations::HarmKind::Unreadable ||
+               finding.kind == models::operations::HarmKind::WrongPartition ||
+               finding.text.contains(u"--partitioner") || finding.text.contains(u"--keep-schema-ids");
+    });
+}
 
 } // namespace
 
@@ -41,19 +52,7 @@ ImportPage::ImportPage(shell::PageContext& context, const sending::ReplayTools& 
     row->addWidget(m_topic, 1);
     row->addWidget(m_rate);
     section->addLayout(row);
-
-    section = addSection(tr("Schemas"));
-    m_value = addEncoding(section, false);
-    m_key = addEncoding(section, true);
-    m_encodingNote = sending::wrappedLabel({}, section->parentWidget(), theme::Face::Small);
-    m_keepIds = new QCheckBox(tr("Keep conflicting schema IDs"), section->parentWidget());
-    m_keepIds->setToolTip(tr("An export of another cluster may carry schema IDs that mean something else on this one"));
-    section->addWidget(m_encodingNote);
-    section->addWidget(m_keepIds);
-
-    section = addSection(tr("Partitioner"));
-    m_partitioner = new sending::PartitionerField(section->parentWidget());
-    section->addWidget(m_partitioner);
+    makeOptionSections();
 
     connect(m_topic, &sending::TargetTopicField::edited, this, &ImportPage::edited);
     connect(m_keepIds, &QCheckBox::toggled, this, &ImportPage::edited);
@@ -133,6 +132,36 @@ void ImportPage::makeFileSection() {
     connect(m_textEncoding, &QComboBox::currentIndexChanged, this, look);
 }
 
+void ImportPage::makeOptionSections() {
+    m_optionsFold = addSection(tr("Options"));
+    auto* unfold = widgets::localAction(this, tr("Schemas and partitioner"), [this] {
+        showOptionSections(true);
+        m_value.subject->setFocus();
+    });
+    m_optionsFold->addWidget(new widgets::Button(unfold, theme::ButtonKind::Normal, m_optionsFold->parentWidget()), 0,
+                             Qt::AlignLeading);
+
+    auto* section = m_optionSections.emplaceBack(addSection(tr("Schemas")));
+    m_value = addEncoding(section, false);
+    m_key = addEncoding(section, true);
+    m_encodingNote = sending::wrappedLabel({}, section->parentWidget(), theme::Face::Small);
+    m_keepIds = new QCheckBox(tr("Keep conflicting schema IDs"), section->parentWidget());
+    m_keepIds->setToolTip(tr("An export of another cluster may carry schema IDs that mean something else on this one"));
+    section->addWidget(m_encodingNote);
+    section->addWidget(m_keepIds);
+
+    section = m_optionSections.emplaceBack(addSection(tr("Partitioner")));
+    m_partitioner = new sending::PartitionerField(section->parentWidget());
+    section->addWidget(m_partitioner);
+    showOptionSections(false);
+}
+
+void ImportPage::showOptionSections(bool shown) {
+    for (const auto* section : std::as_const(m_optionSections))
+        showSection(section, shown);
+    showSection(m_optionsFold, !shown);
+}
+
 ImportPage::Encoding ImportPage::addEncoding(QVBoxLayout* section, bool ofKey) {
     QWidget* owner = section->parentWidget();
     const Encoding encoding{new widgets::ChoiceBox(owner), new widgets::NumberBox(owner), new QLineEdit(owner)};
@@ -187,6 +216,7 @@ void ImportPage::open(const shell::Location& place) {
         m_partitioner->setChoice(kept[u"partitioner"_s].toString());
         m_rate->setValue(kept[u"rate"_s].toInt());
         m_keepIds->setChecked(false);
+        showOptionSections(!m_partitioner->choice().isEmpty());
     }
     formEdited();
     m_restored = kept;
@@ -300,6 +330,10 @@ void ImportPage::loadSubjects() {
 
 void ImportPage::showPlanned(const QList<models::replay::Prepared>& parts) {
     m_partitioner->showPlanned(parts);
+    const bool isChosen =
+        m_value.subject->currentIndex() > kAsTopicIndex || m_key.subject->currentIndex() > kAsTopicIndex;
+    if (isChosen || std::ranges::any_of(parts, needsImportOptions))
+        showOptionSections(true);
 }
 
 shell::Location ImportPage::location() const {

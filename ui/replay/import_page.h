@@ -44,6 +44,8 @@ private:
         QLineEdit* message = nullptr;
     };
     void makeFileSection();
+    void makeOptionSections();
+    void showOptionSections(bool shown);
     Encoding addEncoding(QVBoxLayout* section, bool ofKey);
     [[nodiscard]] static std::optional<models::sending::SchemaChoice> choiceOf(const Encoding& encoding);
     /// The choice as the tab keeps it.
@@ -61,12 +63,14 @@ private:
     sending::TargetTopicField* m_topic;
     QSpinBox* m_rate;
     Encoding m_value, m_key;
-    widgets::PlainLabel* m_encodingNote;
-    QCheckBox* m_keepIds;
-    sending::PartitionerField* m_partitioner;
-    QString m_subjectsWanted; ///< The topic and the registry whose subjects were asked for last.
-    QString m_subjectsShown;  ///< The same for those that are shown. There is no plan while the two differ.
-    QVariantMap m_restored;   ///< The encoding of a restored tab, until the subjects are there.
+    widgets::PlainLabel* m_encodingNote = nullptr;
+    QCheckBox* m_keepIds = nullptr;
+    sending::PartitionerField* m_partitioner = nullptr;
+    QList<QVBoxLayout*> m_optionSections; ///< Schemas and Partitioner.
+    QVBoxLayout* m_optionsFold = nullptr; ///< It stands in for them until they are wanted.
+    QString m_subjectsWanted;             ///< The topic and the registry whose subjects were asked for last.
+    QString m_subjectsShown;              ///< The same for those that are shown. There is no plan while the two differ.
+    QVariantMap m_restored;               ///< The encoding of a restored tab, until the subjects are there.
     bool m_opened = false;
     bool m_loading = false;
 };

@@ -23,6 +23,7 @@
 #include "ui/theme/style.h"
 #include "ui/widgets/label.h"
 #include "ui/widgets/plan_dialog.h"
+#include "ui/widgets/table_view.h"
 
 #include <QCheckBox>
 #include <QComboBox>
@@ -319,8 +320,11 @@ private slots:
         QVERIFY(contentOf(QStringLiteral("bad")).isEmpty());
         // A missing partition is also known in advance.
         at->named<QLineEdit>("File")->setText(writeFile("place.ndjson", "{\"value\": 1, \"partition\": 7}\n"));
+        QVERIFY(at->named<QComboBox>("Partitioner") == nullptr);
+        at->named<QPushButton>("Schemas and partitioner")->click();
         at->choose("Partitioner", u"Keep partitions"_s);
         VERIFY_ON(at, at->comesToSay(u"needs 8; it has 2"_s));
+        QVERIFY(open(at->page->location(), at->context.keptInTab)->named<QComboBox>("Partitioner") != nullptr);
     }
 
     void aFileInAnotherEncodingNeedsThatChoice() {
@@ -331,7 +335,10 @@ private slots:
         VERIFY_ON(at, at->comesToSay(u"1 more line is not a message."_s) && !at->said().contains(u"Line 3:"));
         QVERIFY(!at->action("apply")->isEnabled());
         at->choose("Encoding", u"Windows-1252"_s);
-        VERIFY_ON(at, at->comesToSay(u"Köln"_s) && at->getsPlan());
+        VERIFY_ON(at, at->getsPlan());
+        QTRY_VERIFY(at->named<ui::widgets::TableView>("First messages") != nullptr);
+        const auto* preview = at->named<ui::widgets::TableView>("First messages");
+        QVERIFY(preview->textOf(ui::widgets::TableView::Format::Tsv, false).contains(u"Köln"));
     }
 
     void theFormDoesNotStayArmedForAnotherTopic() {
@@ -357,6 +364,7 @@ private slots:
                     QByteArray::number(i) + "\"}}\n";
         auto at = open({u"here"_s, u"import"_s, u"imported"_s, {}});
         at->named<QLineEdit>("File")->setText(writeFile("good.ndjson", text));
+        at->named<QPushButton>("Schemas and partitioner")->click();
         at->choose("Partitioner", u"Keep partitions"_s);
         at->named<QSpinBox>("Messages per second")->setValue(300);
         VERIFY_ON(at, at->start() && at->makesProgress());
