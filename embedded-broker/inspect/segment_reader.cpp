@@ -1,5 +1,8 @@
 #include "embedded-broker/inspect/segment_reader.h"
 
+#include "embedded-broker/base/names.h"
+#include "embedded-broker/protocol/messages/config_record.h"
+#include "embedded-broker/protocol/record_frame.h"
 #include "embedded-broker/protocol/record_print.h"
 
 #include <fmt/format.h>
@@ -9,6 +12,22 @@ namespace broker::inspect {
 namespace {
 
 constexpr std::size_t kSegmentWindowBytes = 1U << 20;
+
+/// The schema marks the value of every setting as secret, because a broker's settings hold passwords. This prints a
+/// topic's setting with its value, and returns nothing for any other record.
+std::optional<std::string> printTopicSetting(const Slice& value) {
+    constexpr std::int8_t kTopicResource = 2;
+    protocol::Reader reader(value);
+    const auto head = protocol::readMetadataRecordHead(reader);
+    if (!head || head->type != protocol::ConfigRecord::kType)
+        return std::nullopt;
+    const auto config = protocol::ConfigRecord::decode(reader, head->version);
+    if (!config || config->resourceType != kTopicResource || namesSecret(config->name))
+        return std::nullopt;
+    return fmt::format("ConfigRecord{{resourceType: 2, resourceName: {}, name: {}, value: {}}}",
+                       protocol::quoted(config->resourceName), protocol::quoted(config->name),
+                       config->value ? protocol::quoted(*config->value) : std::string("null"));
+}
 
 std::string sizeOrText(const std::optional<Bytes>& bytes, bool asIs) {
     if (!bytes)
@@ -90,6 +109,8 @@ std::string describeRecord(const protocol::RecordView& record, const protocol::R
     if (record.value)
         value = Slice(nullptr, *record.value);
     if (topic == "__cluster_metadata" && value) {
+        if (const auto setting = printTopicSetting(*value); setting && batch.crcValid())
+            return *setting;
         const auto text = protocol::printMetadataRecord(*value);
         return text ? *text : text.error().message;
     }

@@ -209,6 +209,11 @@ private slots:
         for (const auto& each : access.users)
             QVERIFY(!bytes.contains(each.password) && !log.contains(each.password));
 
+        // A topic's settings are no secrets.
+        LAB_OK(client.createTopic("prices", {.settings = {{"cleanup.policy", "compact"}}}));
+        const std::string withTopic = LAB_VALUE(rig.call("metadata-log", {{"limit", 10'000}})).dump();
+        QVERIFY(withTopic.contains("cleanup.policy\\\", value: \\\"compact"));
+
         // Small batches wait in the journal, and are listed all the same.
         LAB_OK(client.createTopic("orders"));
         const Json orders{{"topic", "orders"}, {"partition", 0}};
