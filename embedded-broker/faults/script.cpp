@@ -133,7 +133,7 @@ std::string actionText(const Step& step) {
         break;
     }
     auto detail = detailOf(step.rule);
-    if (detail.empty() || detail == "Once")
+    if (detail.empty() || (detail == "Once" && !step.rule.trigger.isCounted()))
         return titleOf(step.rule);
     detail.front() = static_cast<char>(std::tolower(static_cast<unsigned char>(detail.front())));
     return fmt::format("{} ({})", titleOf(step.rule), detail);

@@ -185,7 +185,7 @@ void LabState::mergeCheckup() {
         findings, [](const Finding& each) { return each.rule == u"stuck" && each.level == Finding::Level::Passed; });
     if (m_stalledGroups.isEmpty() || passed == findings.end())
         return;
-    passed->level = Finding::Level::Unknown;
+    passed->level = Finding::Level::Warning;
     const char* title = QT_TR_NOOP("Samsa finds a stalled group: %1");
     passed->title = tr(title).arg(m_stalledGroups.join(u", "));
     passed->englishTitle = QString::fromLatin1(title).arg(m_stalledGroups.join(u", "));

@@ -328,6 +328,7 @@ void SegmentsPage::readBatches(qint64 from, bool appends) {
                       optionalIdCell(batch[u"producerEpoch"]), models::countCell(number(u"position"))}});
             }
             m_nextOffset = found[u"next"].toInteger(end); // The log may have grown by the time that more is wanted.
+            m_more->setText(found.contains(u"next") ? tr("Read more batches") : tr("Look for new batches"));
             m_batches->setRows(m_batchRows);
             m_batches->setEmptyText(answer ? tr("This segment has no batches on the disk yet.")
                                            : shell::whatFailed(answer.error()));

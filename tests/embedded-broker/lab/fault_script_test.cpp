@@ -70,6 +70,11 @@ private slots:
                              "10 At the start: Stop behaving like Kafka\n"));
     }
 
+    void aCountOfOneIsSaid() {
+        QCOMPARE(stepsInWords("at 5s lose-response Produce --times 1"),
+                 std::string("1 At 5 s: Lose Produce responses (once)\n"));
+    }
+
     void errorsNameTheLine() {
         const std::initializer_list<std::pair<std::string, std::string>> rows{
             {"at", "needs a time"},
