@@ -4,6 +4,8 @@
 #include "models/messages/envelope_path.h"
 #include "models/messages/topic_decoding.h"
 
+#include <algorithm>
+
 namespace models::messages {
 namespace {
 
@@ -58,11 +60,17 @@ QString otherFieldsText(const client::Record& record, const QList<FieldPath>& co
     *pending = reading.pending;
     if (!reading.hasTree || reading.root.kind != serdes::JsonNode::Kind::Object)
         return decoder.preview(part.part(), kOtherFieldsLength, pending);
+    QList<FieldPath> leftOut = columns;
+    if (reading.format == serdes::Format::Connect) // Its schema would fill the line, and is the same in every row.
+        leftOut.append(FieldPath{QStringLiteral("value"), QStringLiteral("schema")});
+    // The field that repeats the key comes last, where it hides no other.
+    auto root = reading.root;
+    if (record.key && !record.mask)
+        std::stable_partition(root.children.begin(), root.children.end(),
+                              [key = QString::fromUtf8(record.key->left(kOtherFieldsLength))](
+                                  const serdes::JsonNode& node) { return node.isGroup() || leafText(node) != key; });
     QString text;
-    // Connect's schema would fill the line, and is the same in every row.
-    const FieldPath schema{QStringLiteral("value"), QStringLiteral("schema")};
-    appendOtherFields(text, reading.root, {QStringLiteral("value")},
-                      reading.format == serdes::Format::Connect ? columns + QList<FieldPath>{schema} : columns,
+    appendOtherFields(text, root, {QStringLiteral("value")}, leftOut,
                       record.mask ? record.mask->fields : QStringList());
     return text;
 }

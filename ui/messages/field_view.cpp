@@ -113,8 +113,9 @@ void FieldView::drawRow(QPainter* painter, const QStyleOptionViewItem& option, c
         theme::drawIcon(painter, {x, row.center().y() - kOfferIcon / 2 + 1, kOfferIcon, kOfferIcon},
                         QLatin1String(item->isExpanded() ? "chevron-down" : "chevron-right"), theme.ink3);
     x += kFieldIndent + (isSection ? 3 : 0);
-    const auto put = [&](theme::Face face, const QColor& color, const QString& text, int until) {
-        const QString shown = theme::elided(theme.font(face), text, Qt::ElideRight, std::max(0, until - x));
+    const auto put = [&](theme::Face face, const QColor& color, const QString& text, int until,
+                         Qt::TextElideMode cut = Qt::ElideRight) {
+        const QString shown = theme::elided(theme.font(face), text, cut, std::max(0, until - x));
         painter->setPen(color);
         theme::drawLine(painter, theme.font(face), QRect(x, row.top(), std::max(0, until - x), row.height()),
                         Qt::AlignLeft | Qt::AlignVCenter, shown);
@@ -127,7 +128,8 @@ void FieldView::drawRow(QPainter* painter, const QStyleOptionViewItem& option, c
     if (isSection) {
         put(theme::Face::Strong, theme.ink, item->text(0), right);
     } else {
-        put(theme::Face::Mono, inkOf(0, theme.info), item->text(0), columnWidth(0) - 2);
+        // Long names tend to share their beginning, as the headers of a dead letter do.
+        put(theme::Face::Mono, inkOf(0, theme.info), item->text(0), columnWidth(0) - theme::kGap, Qt::ElideMiddle);
         x = columnWidth(0);
     }
     if (const auto masked = m_fields->maskedText(item)) {
