@@ -3,6 +3,7 @@
 #include "ui/saved/text.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/dialog.h"
+#include "ui/widgets/label.h"
 
 #include <QBoxLayout>
 #include <QLineEdit>
@@ -51,6 +52,9 @@ void showList(const QList<Entry>& entries, QWidget* near,
     list->setIconSize(QSize(1, 1) * theme::scaled(dialog, 15));
     dialog->body()->addWidget(filter);
     dialog->body()->addWidget(list);
+    auto* noMatch = new widgets::PlainLabel(Text::tr("No saved item matches."), list->viewport(), theme::Face::Text,
+                                            theme::Ink::Secondary);
+    (new QVBoxLayout(list->viewport()))->addWidget(noMatch, 0, Qt::AlignCenter);
     const auto addVerb = [&](const QString& text, theme::ButtonKind kind, const QString& verb) {
         return dialog->addChoice(text, kind, [dialog, list, choose, verb] {
             const QString name = list->currentItem()->text();
@@ -61,13 +65,14 @@ void showList(const QList<Entry>& entries, QWidget* near,
     const QList<QAction*> verbs{addVerb(Text::tr("Delete…"), theme::ButtonKind::Danger, u"delete"_s),
                                 addVerb(Text::tr("Rename…"), theme::ButtonKind::Normal, u"rename"_s),
                                 addVerb(Text::tr("Open"), theme::ButtonKind::Primary, {})};
-    const auto fill = [entries, list, verbs](const QString& words) {
+    const auto fill = [entries, list, noMatch, verbs](const QString& words) {
         list->clear();
         for (const auto& entry : entries)
             if (entry.name.contains(words.trimmed(), Qt::CaseInsensitive))
                 (new QListWidgetItem(theme::icon(iconOf(entry.kind)), entry.name, list))
                     ->setData(Qt::AccessibleDescriptionRole, titleOf(entry.kind));
         list->setCurrentRow(0);
+        noMatch->setVisible(list->count() == 0);
         for (auto* verb : verbs)
             verb->setEnabled(list->count() > 0);
     };
