@@ -226,10 +226,10 @@ class RemoteStoryTest : public QObject, tests::StoryHands {
     void rulesAndUsers() {
         goTo(u"access"_s, u"access"_s);
         if (!secure()) {
-            EXPECT(u"it is said that the cluster has no rules"_s, sight.says(u"^no authorizer$"_s) && sight.says(u"has no authorizer$"_s), 30'000);
+            EXPECT(u"it is said that the cluster has no rules"_s, sight.says(u"has no authorizer$"_s), 30'000);
             return;
         }
-        EXPECT(u"the rules are known"_s, sight.says(u"^\\d+ ACLs?$"_s), 30'000);
+        EXPECT(u"the rules are known"_s, sight.says(u"^(\\d+ ACLs?|No ACLs yet)$"_s), 30'000);
         m_desktop->key(u"ctrl+n"_s);
         EXPECT(u"the form is open"_s, sight.over() == u"Add ACL"_s);
         fill(u"Principal"_s, u"User:carol"_s);

@@ -354,7 +354,8 @@ shell::PageHeader AccessPage::header() const {
     header.title = tr("Access");
     const auto& snapshot = m_access->snapshot();
     if (snapshot && m_access->rulesState() != PartState::Off && m_access->rulesState() != PartState::NotAllowed) {
-        header.pills.append({tr("%Ln ACL(s)", nullptr, static_cast<int>(snapshot->rules.size()))});
+        if (!snapshot->rules.isEmpty())
+            header.pills.append({tr("%Ln ACL(s)", nullptr, static_cast<int>(snapshot->rules.size()))});
         shell::Location idle = location(), all = idle;
         idle.view[QStringLiteral("only")] = QStringLiteral("idle");
         all.view.remove(QStringLiteral("only"));
@@ -362,15 +363,13 @@ shell::PageHeader AccessPage::header() const {
         const bool missesTopic = std::ranges::any_of(m_ruleIndex.idle, [&snapshot](int rule) {
             return snapshot->rules.value(rule).resource == models::client::AclResource::Topic;
         });
-        if (!m_ruleIndex.idle.isEmpty())
+        if (missesTopic)
             header.pills.append({tr("%Ln ACL(s) matching nothing", nullptr, static_cast<int>(m_ruleIndex.idle.size())),
-                                 missesTopic ? theme::Tone::Warn : theme::Tone::Neutral,
+                                 theme::Tone::Warn,
                                  tr("No topic or group that this connection can see matches these ACLs"), idle});
         if (m_onlyIdle)
             header.pills.append({tr("Show all ACLs"), theme::Tone::Accent, {}, all});
     }
-    if (m_access->rulesState() == PartState::Off)
-        header.pills.append({tr("no authorizer"), theme::Tone::Warn});
     header.quiet = {m_edit, m_import, m_export, m_delete};
     if (m_providerAcls != nullptr && m_access->rulesState() == PartState::Known &&
         !m_access->providerName().isEmpty()) {

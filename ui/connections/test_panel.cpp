@@ -148,14 +148,13 @@ TestPanel::TestPanel(QWidget* parent) : QWidget(parent), m_runner(new models::co
     down->setContentsMargins(22, 16, 22, 16);
     down->setSpacing(10);
     auto* head = new QHBoxLayout;
-    head->addWidget(new widgets::PlainLabel(tr("Test"), this, theme::Face::Strong));
-    head->addStretch(1);
     m_start = widgets::localAction(this, tr("Test"), [this] { start(); });
     m_stop = widgets::localAction(this, tr("Stop"), [this] { stop(); });
     m_startButton = (new widgets::Button(m_start, theme::ButtonKind::Normal, this))->small();
     m_stopButton = (new widgets::Button(m_stop, theme::ButtonKind::Normal, this))->small();
     head->addWidget(m_startButton);
     head->addWidget(m_stopButton);
+    head->addStretch(1);
     down->addLayout(head);
     for (int i = 0; i < kTestSteps; ++i) {
         m_rows.append(new Row(this, i > 0));

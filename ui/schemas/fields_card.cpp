@@ -35,7 +35,7 @@ Cell ageCell(const FieldRow& field) {
 Cell defaultCell(const FieldRow& field) {
     const QString need = field.isRequired ? FieldsCard::tr("required") : FieldsCard::tr("optional");
     if (!field.defaultValue)
-        return {need, theme::Face::Small, theme::Ink::Secondary};
+        return {FieldsCard::tr("none (%1)").arg(need), theme::Face::Small, theme::Ink::Secondary};
     return {.text = *field.defaultValue, .face = theme::Face::Mono, .note = field.isRequired ? need : QString()};
 }
 
@@ -100,7 +100,7 @@ void FieldsCard::setVersions(const models::registry::SubjectDetail& detail, int 
             m_versions->addItem(textOf(version), version);
     }
     m_versions->setCurrentIndex(m_versions->findData(shown));
-    m_versions->setVisible(!newestFirst.isEmpty());
+    m_versions->setVisible(newestFirst.size() > 1);
 }
 
 void FieldsCard::showRemark(const QString& text) {

@@ -143,7 +143,8 @@ widgets::StateView* RowsCard::clear() {
     m_filters.clear();
     m_filterLine->hide();
     showChart();
-    setTitle(tr("Result"));
+    setTitle({});
+    setAccessibleName(tr("Result"));
     setNote({});
     m_stack->showState();
     m_stack->state()->showEmpty({}, {}); // This resets the elapsed time.
