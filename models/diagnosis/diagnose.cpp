@@ -158,7 +158,7 @@ Finding remainderFinding(const Examination& examination, Remainder remainder, co
                 Text::tr("%1 reads %2, while producers write %3. It kept up before, so this may be a passing wave.")
                     .arg(reader.name, format::rate(reader.read), format::rate(reader.written)),
                 {{u"readPerSecond"_s, reader.read}, {u"writtenPerSecond"_s, reader.written}},
-                {.text = Text::tr("Keep watching.")},
+                {},
                 reader.fellBehindMs};
     case Remainder::InWaves:
         return {Cause::Harmless,

@@ -217,6 +217,9 @@ void GroupPartitionTableModel::show(const Group& group, const Diagnosis& diagnos
                     : !each.memberId.isEmpty()    ? names.value(each.memberId, each.clientId)
                     : group.commitsWithoutMembers ? tr("not a member")
                                                   : tr("nobody")});
+        const bool hasReader = isShared || !each.memberId.isEmpty() || group.commitsWithoutMembers;
+        if (auto& shown = all.last().verdict; !hasReader && shown.cause == Cause::None && each.lag >= 0)
+            shown.text = each.lag == 0 ? tr("nothing to read") : tr("not being read");
     }
     setRows(all);
 }

@@ -212,6 +212,7 @@ private:
         const QString usualFormat =
             among(m_valued, hasOneFormat ? DifferenceText::tr("the value is %1").arg(*m_formats.begin())
                                          : DifferenceText::tr("the value can be decoded"));
+        const qsizetype foundBefore = found.size();
         if (!shape.problem.isEmpty() && m_undecodable == 0)
             found.append({Kind::Undecodable, DifferenceText::tr("Its value cannot be decoded."), usualFormat});
         else if (hasOneFormat && !m_formats.contains(shape.format))
@@ -219,6 +220,8 @@ private:
                           shape.format.isEmpty() ? DifferenceText::tr("Its value is empty.")
                                                  : DifferenceText::tr("Its value is %1.").arg(shape.format),
                           usualFormat});
+        if (!shape.schema && found.size() > foundBefore) // The other format already explains the missing schema.
+            return;
         // Any binary data may begin like a schema ID, but then its "IDs" vary.
         constexpr std::size_t kUsualSchemasMax = 5;
         if (m_schemas.contains(shape.schema) || m_schemas.size() > kUsualSchemasMax ||

@@ -103,7 +103,8 @@ void CauseCard::showFindings(const QList<Finding>& findings, const QString& head
         say(row.evidence, finding.evidence);
         const bool isRepeated = !finding.next.text.isEmpty() && steps.contains(finding.next.text);
         steps.append(finding.next.text);
-        say(row.step, isRepeated ? QString() : finding.next.text);
+        const bool isWatching = finding.next.command.contains(u"--watch"); // The window does that anyway.
+        say(row.step, isRepeated || isWatching ? QString() : finding.next.text);
         const QString button = isRepeated ? QString() : stepButtonText(finding);
         row.button->setVisible(!button.isEmpty());
         if (!button.isEmpty())

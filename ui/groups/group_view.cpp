@@ -36,8 +36,8 @@ using PartitionModel = models::groups::GroupPartitionTableModel;
 
 namespace {
 
-constexpr int kMemberRowsShownMax = 5;
-constexpr int kPartitionRowsShownMax = 6;
+constexpr int kMemberRowsShownMax = 8;
+constexpr int kPartitionRowsShownMax = 16;
 constexpr int kSideColumnViewWidthMin = 1000;
 /// Until a group has been watched for this long, it is no news that its diagnosis is open.
 constexpr qint64 kYoungGroupMs = 60'000;
@@ -128,6 +128,7 @@ GroupView::GroupView(shell::PageContext& context, models::session::ClusterSessio
     m_evidenceCard->addButton(m_reproduce->makeButton(m_evidenceCard));
     m_evidenceCard->hide();
     m_happened = new HappenedList(m_side);
+    m_happened->hide();
     m_partitionCard = new widgets::Card(tr("Lag by partition"), {}, content);
     makePartitions();
     m_memberCard = new widgets::Card(tr("Lag by member"), {}, content);
@@ -254,10 +255,13 @@ void GroupView::arrange() {
     const bool isWide = width() >= theme::scaled(this, kSideColumnViewWidthMin);
     m_side->setFixedWidth(
         std::clamp(width() * 3 / 10, theme::scaled(this, kEvidenceWidthMin), theme::scaled(this, kEvidenceWidthMax)));
-    m_side->setVisible(isWide && group() != nullptr);
+    const QList<QWidget*> cards{m_causeCard, m_evidenceCard, m_happened};
+    QList<QWidget*> shown = cards;
+    shown.removeIf([](const QWidget* card) { return card->isHidden(); });
+    m_side->setVisible(isWide && group() != nullptr && !shown.isEmpty());
     if ((isWide ? m_sideLayout : m_column)->indexOf(m_happened) >= 0)
         return;
-    for (auto* card : std::initializer_list<QWidget*>{m_causeCard, m_evidenceCard, m_happened})
+    for (auto* card : cards)
         (isWide ? m_column : m_sideLayout)->removeWidget(card);
     if (isWide) {
         m_sideLayout->addWidget(m_causeCard);
@@ -268,6 +272,8 @@ void GroupView::arrange() {
         m_column->insertWidget(1, m_evidenceCard);
         m_column->addWidget(m_happened);
     }
+    for (auto* card : std::as_const(shown)) // A new parent has hidden them.
+        card->show();
 }
 
 void GroupView::open(const shell::Location& place) {
@@ -317,8 +323,10 @@ void GroupView::refresh() {
     auto* diagnoser = models::diagnosis::Diagnoser::of(m_session);
     m_diagnosis = shown != nullptr ? diagnoser->diagnose(shown->id) : models::diagnosis::Diagnosis();
     // Of a group that is not known there is one thing to say, and it needs the room.
-    for (auto* card : std::initializer_list<QWidget*>{m_headlineCard, m_timelineCard, m_happened})
+    for (auto* card : std::initializer_list<QWidget*>{m_headlineCard, m_timelineCard})
         card->setVisible(shown != nullptr);
+    if (shown == nullptr)
+        m_happened->hide();
     m_partitionCard->setTitle(shown != nullptr ? tr("Lag by partition") : QString());
     m_column->setStretchFactor(m_partitionCard, shown != nullptr ? 0 : 1);
     arrange();
@@ -327,7 +335,10 @@ void GroupView::refresh() {
         showMembers(*shown);
     }
     showPartitions();
-    m_memberCard->setVisible(shown != nullptr && (!hasOnlyOneReader() || m_showsOnlyMember));
+    // The table of partitions already says that nobody reads them.
+    const bool isDeserted = shown != nullptr && shown->members.isEmpty() && !shown->error &&
+                            !shown->commitsWithoutMembers && m_partitions->rowCount() > 0;
+    m_memberCard->setVisible(shown != nullptr && !isDeserted && (!hasOnlyOneReader() || m_showsOnlyMember));
     chooseEvidence();
     refreshActions();
     m_partitionTable->viewport()->update(); // Ages grow without new rows.
@@ -361,6 +372,7 @@ void GroupView::showDiagnosis() {
     m_headlineCard->showHeadline(text, doubt);
     m_headlineCard->showFigures(m_diagnosis, shown->timeLagFigure(QDateTime::currentMSecsSinceEpoch()));
     m_causeCard->showFindings(findings, text);
+    arrange();
 }
 
 void GroupView::showMembers(const models::session::Group& group) {

@@ -231,6 +231,7 @@ void GroupView::readEvidence() {
     m_messageOffset = -1;
     m_evidenceCard->showLoading(m_evidence.partition.partition);
     m_evidenceCard->setVisible(m_evidence.kind != EvidenceKind::None);
+    arrange();
     refreshActions();
     if (m_evidence.kind == EvidenceKind::None || !m_masks->isLoaded())
         return;

@@ -87,15 +87,12 @@ void GroupView::showPast(const models::session::Group& group) {
 }
 
 void GroupView::showEvents() {
-    using Knowledge = HappenedList::Knowledge;
     if (group() == nullptr)
         return;
     const auto events = m_past->events(m_place.name, m_axis->fromMs(), m_axis->toMs());
     m_timelineCard->showEvents(events);
-    const Knowledge knowledge = m_timelineCard->knowsWholePeriod()               ? Knowledge::Whole
-                                : m_past->state() == PastRequest::State::Reading ? Knowledge::Reading
-                                                                                 : Knowledge::Partial;
-    m_happened->showEvents(events, knowledge, m_axis->nowMs());
+    m_happened->showEvents(events, m_axis->nowMs());
+    arrange();
 }
 
 void GroupView::saveReport() {

@@ -279,7 +279,9 @@ shell::PageHeader GroupsPage::header() const {
     header.tools = m_search;
     header.actions = header.quiet = {m_reset, m_alert, m_access, m_again, m_delete};
     if (m_session->groups()) {
-        if (const auto pill = troublePill(m_model->rows(), m_place.cluster); !pill.text.isEmpty())
+        constexpr qsizetype kRowsAtAGlance = 15; // A shorter list shows its troubled groups itself.
+        if (const auto pill = troublePill(m_model->rows(), m_place.cluster);
+            !pill.text.isEmpty() && m_model->rows().size() > kRowsAtAGlance)
             header.pills.append(pill);
         if (onlyBehind())
             header.pills.append(

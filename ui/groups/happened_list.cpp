@@ -1,7 +1,7 @@
 #include "ui/groups/happened_list.h"
 
 #include "ui/widgets/button.h"
-#include "ui/widgets/doubt.h"
+#include "ui/widgets/label.h"
 
 #include <QGridLayout>
 #include <QPainter>
@@ -33,8 +33,7 @@ private:
 
 HappenedList::HappenedList(QWidget* parent)
     : Card(tr("What happened"), {}, parent)
-    , m_grid(new QGridLayout)
-    , m_none(new widgets::DoubtedLabel(this, theme::Face::Text, theme::Ink::Secondary)) {
+    , m_grid(new QGridLayout) {
     auto* more = widgets::localAction(this, {}, [this] {
         m_rowsMax = m_events.size() > m_rowsMax ? m_rowsMax + kRowsMore : kRowsAtFirst;
         refreshRows();
@@ -46,18 +45,15 @@ HappenedList::HappenedList(QWidget* parent)
     m_grid->setColumnStretch(2, 1);
     body()->setContentsMargins(14, 7, 14, 12);
     body()->addLayout(m_grid);
-    body()->addWidget(m_none);
     body()->addStretch(1);
     refreshRows();
 }
 
-void HappenedList::showEvents(const GroupEvents& events, Knowledge knowledge, qint64 nowMs) {
+void HappenedList::showEvents(const GroupEvents& events, qint64 nowMs) {
     m_events = {events.crbegin(), events.crend()};
     m_nowMs = nowMs;
     refreshRows();
-    m_none->set(knowledge == Knowledge::Reading ? tr("Loading…") : tr("No earlier problems."),
-                knowledge == Knowledge::Partial ? tr("Samsa has data for only a part of this period.") : QString());
-    m_none->setVisible(events.isEmpty());
+    setVisible(!events.isEmpty());
 }
 
 void HappenedList::addRow() {

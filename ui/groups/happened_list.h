@@ -8,7 +8,6 @@ class QGridLayout;
 
 namespace ui::widgets {
 class Button;
-class DoubtedLabel;
 } // namespace ui::widgets
 
 namespace ui::groups {
@@ -18,9 +17,8 @@ class HappenedList : public widgets::Card {
 public:
     explicit HappenedList(QWidget* parent = nullptr);
 
-    enum class Knowledge { Reading, Partial, Whole };
-    /// `events` are oldest first. Unless the period is wholly known, the lack of events is a doubt.
-    void showEvents(const GroupEvents& events, Knowledge knowledge, qint64 nowMs);
+    /// `events` are oldest first. Without any, the card is hidden.
+    void showEvents(const GroupEvents& events, qint64 nowMs);
 
     static constexpr qsizetype kRowsAtFirst = 5;
     static constexpr qsizetype kRowsMore = 20;
@@ -40,7 +38,6 @@ private:
     qint64 m_nowMs = 0;
     qsizetype m_rowsMax = kRowsAtFirst;
     QGridLayout* m_grid;
-    widgets::DoubtedLabel* m_none;
     widgets::Button* m_more = nullptr;
     QList<Row> m_rows;
 };

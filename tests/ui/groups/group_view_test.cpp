@@ -348,15 +348,14 @@ private slots:
         QCOMPARE(textAt(kMinuteMs, true), u"before "_s + textAt(kMinuteMs, false));
     }
 
-    void noEventsIsSaidOnlyOfAKnownPeriod() {
-        using Knowledge = ui::groups::HappenedList::Knowledge;
+    void eventsAreListedOnlyIfThereAreAny() {
         ui::groups::HappenedList list;
         list.show();
-        list.showEvents({}, Knowledge::Partial, 0);
-        QTRY_VERIFY(doubtsOf(list).contains(u"only a part"));
-        list.showEvents({{.timeMs = 1, .title = u"Older"_s}, {.timeMs = 2, .title = u"Newer"_s}}, Knowledge::Whole, 0);
+        list.showEvents({}, 0);
+        QVERIFY(list.isHidden());
+        list.showEvents({{.timeMs = 1, .title = u"Older"_s}, {.timeMs = 2, .title = u"Newer"_s}}, 0);
         const QString text = textOf(list);
-        QVERIFY2(doubtsOf(list).isEmpty() && text.section(u"Newer"_s, 1).contains(u"Older"), qPrintable(text));
+        QVERIFY2(text.section(u"Newer"_s, 1).contains(u"Older"), qPrintable(text));
     }
 
     void theCardMarksTheFieldAndHidesSubstitutes() {
