@@ -1,7 +1,7 @@
 #pragma once
 // The page "Compare clusters": how this cluster differs from another one, from which it can take any row. The page's
-// own cluster is always the target, so its lock, its audit log and its undo apply. "Promote back" therefore opens a tab
-// of the other cluster.
+// own cluster is always the target, so its lock, its audit log and its undo apply. Promoting to the other cluster
+// therefore opens a tab of that one.
 
 #include "models/state/cluster_comparison.h"
 #include "ui/changes/polled_page.h"

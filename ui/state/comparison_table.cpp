@@ -47,7 +47,7 @@ QString nameTextOf(const ComparedItem& item) {
     return item.kind == Kind::Acls ? ComparisonTable::tr("The cluster") : ComparisonTable::tr("The cluster's defaults");
 }
 
-/// A line for each value. Where both sides have the item, their lines correspond.
+/// Where both sides have the item, each value gets a line, and their lines correspond.
 QString sideTextOf(const ComparedItem& item, QString ComparedValue::* side) {
     const bool isSource = side == &ComparedValue::source;
     if (!(isSource ? item.sourceUnknown : item.targetUnknown).isEmpty())
@@ -65,14 +65,15 @@ QString sideTextOf(const ComparedItem& item, QString ComparedValue::* side) {
             value = models::topics::settingShown(each.property, value);
         lines.append(each.property.isEmpty() ? value : ComparisonTable::tr("%1: %2").arg(each.property, value));
     }
-    return lines.isEmpty() ? ComparisonTable::tr("present") : lines.join(u'\n');
+    const bool isOneSided = item.side == ComparedItem::Side::Source || item.side == ComparedItem::Side::Target;
+    return lines.isEmpty() ? ComparisonTable::tr("present") : lines.join(isOneSided ? u"; "_s : u"\n"_s);
 }
 
-QString linkTextOf(const ComparedItem& item) {
+QString linkTextOf(const ComparedItem& item, const QString& source, const QString& target) {
     if (item.isUnknown() || item.promotion == ComparedItem::Promotion::None)
         return {};
-    return item.promotion == ComparedItem::Promotion::ToTarget ? ComparisonTable::tr("Promote…")
-                                                               : ComparisonTable::tr("Promote back…");
+    return ComparisonTable::tr("Promote to %1…")
+        .arg(item.promotion == ComparedItem::Promotion::ToTarget ? target : source);
 }
 
 bool rowHasWord(const ComparisonRow& row, const QString& word) {
@@ -129,9 +130,9 @@ ComparisonTable::ComparisonTable(QWidget* parent)
     setAccessibleName(tr("Differences"));
     setSource(m_model);
     setSelectionMode(SingleSelection);
-    setInitialWidths({{u"kind"_s, 80}, {u"name"_s, 220}, {u"source"_s, 280}, {u"target"_s, 280}, {u"action"_s, 130}},
+    setInitialWidths({{u"kind"_s, 80}, {u"name"_s, 220}, {u"source"_s, 280}, {u"target"_s, 280}, {u"action"_s, 170}},
                      u"target"_s);
-    setNarrow({{u"kind"_s, 80}, {u"name"_s, 150}, {u"source"_s, 190}, {u"target"_s, 190}, {u"action"_s, 130}},
+    setNarrow({{u"kind"_s, 80}, {u"name"_s, 150}, {u"source"_s, 190}, {u"target"_s, 190}, {u"action"_s, 170}},
               {u"kind"_s});
     setCellStyle([this](const QModelIndex& index) {
         const ComparisonRow& row = m_model->rowAt(index.row());
@@ -159,7 +160,7 @@ void ComparisonTable::setComparison(const models::state::ClusterComparison& comp
     for (const auto& item : comparison.items)
         rows.append({keyOf(item),
                      {kindTextOf(item), nameTextOf(item), sideTextOf(item, &ComparedValue::source),
-                      sideTextOf(item, &ComparedValue::target), linkTextOf(item)},
+                      sideTextOf(item, &ComparedValue::target), linkTextOf(item, comparison.sourceName, targetName)},
                      item});
     m_model->setClusters(comparison.sourceName, targetName);
     m_model->setRows(rows);

@@ -247,15 +247,16 @@ models::Summary Wording::ofClusterComparison(const QString& target,
     const auto count =
         static_cast<int>(std::ranges::count(comparison.items, false, &models::state::ComparedItem::isUnknown));
     const bool isComplete = comparison.certainty.isEmpty();
-    models::Summary summary{{}, comparison.notes, isComplete ? models::CellState::Normal : models::CellState::Warning};
+    // Only a comparison that found nothing could be mistaken for a match.
+    const auto state = isComplete || count > 0 ? models::CellState::Normal : models::CellState::Warning;
+    models::Summary summary{{}, comparison.notes, state};
     if (count == 0)
         summary.headline = isComplete ? tr("%1 matches %2") : tr("No difference was found between %1 and %2");
     else
         summary.headline = isComplete ? tr("%1 differs from %2 in %Ln place(s)", nullptr, count)
                                       : tr("%1 differs from %2 in at least %Ln place(s)", nullptr, count);
     summary.headline = summary.headline.arg(target, source);
-    if (count > 0)
-        summary.sentences.prepend(tr("Promoting a row gives %1 what %2 has.").arg(target, source));
+    summary.sentences.append(tr("Quotas, users and broker settings are not compared."));
     return summary;
 }
 

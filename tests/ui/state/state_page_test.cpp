@@ -193,6 +193,7 @@ private slots:
 
         window.main().go({u"local:dev"_s, u"compare"_s, {}, {{u"source"_s, u"next"_s}, {u"filter"_s, u"only_*"_s}}});
         EVENTUALLY(window.rows(rows) == 1 && window.cell(0, 1, rows) == u"Only_Here");
+        QCOMPARE(window.cell(0, 4, rows), u"Promote to next…"_s);
         const auto* tab = window.main().currentTab();
         STEP(promoteFirstRow());
         QCOMPARE(tab->location().cluster, u"local:dev"_s);
