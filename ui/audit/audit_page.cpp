@@ -20,6 +20,8 @@
 #include "ui/widgets/table_view.h"
 
 #include <QDateTime>
+#include <QHeaderView>
+#include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <QMenu>
@@ -217,6 +219,7 @@ void AuditPage::open(const shell::Location& place) {
     m_place = question;
     if (const auto state = context().state({{}, kHere, {}, {}}, kColumnsKey).toByteArray(); !state.isEmpty())
         m_table->restoreState(QJsonDocument::fromJson(state).object());
+    m_suggestedHidden.clear();
     showUsefulColumns();
     if (other) {
         m_search->setText(place.view.value(u"filter"_s));
@@ -331,12 +334,19 @@ bool AuditPage::isFiltered() const {
 }
 
 /// Hides the outcome while every change has simply succeeded, and the cluster while only one is listed.
+/// It acts only when that changes, and leaves alone a column that the user has asked for.
 void AuditPage::showUsefulColumns() {
     const auto isPlain = [](const AuditEntry& entry) {
         return entry.outcome == models::audit::Outcome::Done && entry.undoneBy == 0 && !entry.continues;
     };
-    m_table->setColumnHidden(AuditTableModel::OutcomeColumn, std::ranges::all_of(m_model->rows(), isPlain));
-    m_table->setColumnHidden(AuditTableModel::ClusterColumn, !m_model->query().clusterKey.isEmpty());
+    const QJsonArray columns = m_table->saveState().value(u"columns").toArray();
+    const auto suggest = [&](int column, bool isHidden) {
+        const bool isChosen = columns.at(m_table->horizontalHeader()->visualIndex(column))[u"kept"].toBool();
+        if (std::exchange(m_suggestedHidden[column], isHidden) != isHidden && !isChosen)
+            m_table->setColumnHidden(column, isHidden);
+    };
+    suggest(AuditTableModel::OutcomeColumn, std::ranges::all_of(m_model->rows(), isPlain));
+    suggest(AuditTableModel::ClusterColumn, !m_model->query().clusterKey.isEmpty());
     // This also shares the width among the columns that are left.
     m_table->setNarrow({{u"time"_s, 170}, {u"actor"_s, 64}, {u"change"_s, 300}, {u"cluster"_s, 70}},
                        {u"detail"_s, u"principal"_s, u"actor"_s});

@@ -138,8 +138,10 @@ private slots:
         QCOMPARE(context.copied, u"kafka-topics.sh --topic <b>payments</b>"_s);
 
         // Another change is seen at once.
+        table->setColumnHidden(audit::AuditTableModel::OutcomeColumn, false);
         add(u"dev"_s, u"DeleteTopic"_s, u"orders"_s);
         QTRY_COMPARE_WITH_TIMEOUT(model->rowCount(), 3, 20'000);
+        QVERIFY(!table->isColumnHidden(audit::AuditTableModel::OutcomeColumn));
 
         // All clusters, one kind; and the place says so.
         auto* clusters = page.findChildren<QComboBox*>().value(0);
