@@ -116,6 +116,13 @@ QString shownValue(const QString& json, const FieldCounts& field) {
                : json;
 }
 
+/// Where no value occurs twice, none is the most frequent.
+PlainCell mostFrequentOf(const FieldCounts& field) {
+    if (field.values.isEmpty() || (field.values.size() > 1 && field.values.first().second == 1))
+        return operations::nullCell();
+    return {shownValue(field.values.first().first, field)};
+}
+
 } // namespace
 
 struct Profiler::Private final : MatchSink {
@@ -269,8 +276,7 @@ PlainTable Profile::fieldTable() const {
                             {.text = field.typeWords.join(u", "), .json = operations::listCell(field.types).json},
                             shareOf(messages - withheld - field.filled, messages - withheld),
                             field.distinct.value < 0 ? operations::nullCell() : operations::figureCell(field.distinct),
-                            field.values.isEmpty() ? operations::nullCell()
-                                                   : PlainCell{shownValue(field.values.first().first, field)},
+                            mostFrequentOf(field),
                             rangeOf(field)}});
     return table;
 }

@@ -306,7 +306,8 @@ private slots:
             QCOMPARE(values->textOf(ui::widgets::TableView::Format::Csv, false).simplified(),
                      u"Value,Count DE,3 FR,1"_s);
             REQUIRE(rig.text().contains(u"All committed messages were read: 5"));
-            REQUIRE(tests::CountingUser(rig.desk()).rows("Fields").last().startsWith(u"value.from|text|"));
+            const QStringList fields = tests::CountingUser(rig.desk()).rows("Fields");
+            REQUIRE(fields.last().startsWith(u"value.from|text|") && fields.filter(u"value|object"_s).isEmpty());
             emit values->rowActivated(u"\"DE\""_s);
             UNTIL(rig.main().place().kind == u"messages" && rig.list()->window()->rowCount() == 3);
 

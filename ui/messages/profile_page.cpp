@@ -24,6 +24,40 @@ namespace ui::messages {
 using namespace Qt::StringLiterals;
 using models::search::Profile;
 
+namespace {
+
+/// A time that names its offset is shortened to fit its column. Other texts stay as they are.
+QString shortenedTime(const QString& text) {
+    const auto time = QDateTime::fromString(text, Qt::ISODateWithMs);
+    return time.isValid() && time.timeSpec() != Qt::LocalTime ? models::format::dayAndClock(time.toMSecsSinceEpoch())
+                                                              : text;
+}
+
+/// Objects and lists that every message has are left out, because the rows of their members say all.
+models::PlainTable shownFieldsOf(const Profile& profile) {
+    constexpr int kMostFrequentColumn = 4, kRangeColumn = 5;
+    const auto all = profile.fieldTable();
+    models::PlainTable shown{all.columns};
+    for (qsizetype i = 0; i < profile.fields.size(); ++i) {
+        const auto& field = profile.fields[i];
+        const auto isMember = [&field](const auto& other) {
+            return other.path.startsWith(field.path) && other.path.size() > field.path.size();
+        };
+        if (field.distinct.value < 0 && field.filled == profile.messages - profile.withheld &&
+            std::ranges::any_of(profile.fields, isMember))
+            continue;
+        auto& cells = shown.rows.emplaceBack(all.rows[i]).cells;
+        cells[kMostFrequentColumn].text = shortenedTime(cells[kMostFrequentColumn].text);
+        QString& range = cells[kRangeColumn].text;
+        for (const QString& end : {field.least, field.most})
+            if (!end.isEmpty())
+                range.replace(end, shortenedTime(end));
+    }
+    return shown;
+}
+
+} // namespace
+
 ProfilePage::ProfilePage(shell::PageContext& context, models::changes::ChangeService* changes,
                          models::masking::ClusterMasks* masks, QWidget* parent)
     : Page(context, parent)
@@ -98,8 +132,8 @@ QWidget* ProfilePage::makeContent() {
     m_values->setTable(m_profile.valueTable({}), {});
     m_valueCard->fill(m_values);
     m_values->setEmptyText(tr("Select a field that holds strings or numbers."));
-    auto* shapeCard = new widgets::Card(tr("Formats, sizes and partitions"), {}, content);
-    m_shape = addTable(shapeCard, tr("Formats, sizes and partitions"), m_profile.shapeTable(),
+    auto* shapeCard = new widgets::Card(tr("Formats and sizes"), {}, content);
+    m_shape = addTable(shapeCard, tr("Formats and sizes"), m_profile.shapeTable(),
                        {{u"kind"_s, 74}, {u"name"_s, 100}, {u"count"_s, 70}, {u"share"_s, 70}}, u"name"_s);
     connect(m_fields, &widgets::TableView::currentKeyChanged, this, &ProfilePage::showValues);
     widgets::openRowsByClick(m_values);
@@ -183,8 +217,10 @@ void ProfilePage::showProfile(const models::Result<Profile>& profile) {
             tr("The counts are from %1.").arg(models::format::dayAndClock(QDateTime::currentMSecsSinceEpoch())));
         m_times->setVisible(m_profile.messages > 0);
         m_times->setCounts(m_profile.times);
-        m_fields->setRows(m_profile.fieldTable());
-        m_shape->setRows(m_profile.shapeTable());
+        m_fields->setRows(shownFieldsOf(m_profile));
+        auto shape = m_profile.shapeTable();
+        shape.rows.removeIf([](const models::PlainRow& row) { return row.key.startsWith(u"partition"); });
+        m_shape->setRows(shape);
         m_fields->selectKey(field);
         showValues(field);
         m_stack->showContent();
