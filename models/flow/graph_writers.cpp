@@ -137,7 +137,7 @@ void GraphBuilder::addUnknownProducers() {
     Node unknown{
         .id = {}, .kind = NodeKind::UnknownProducer, .name = titleOf(NodeKind::UnknownProducer), .isSource = true};
     if (m_inputs.writes.sinceMs > 0) {
-        unknown.summary = Text::tr("Not seen writing");
+        unknown.summary = Text::tr("Not identified yet");
         unknown.details = Text::tr("The brokers name a producer when it writes. They have been watching since %1.")
                               .arg(format::clock(m_inputs.writes.sinceMs, false));
     } else {

@@ -210,6 +210,10 @@ QVariant SettingTableModel::cell(const SettingRow& row, int column, int role) co
     switch (column) {
     case NameColumn: return entry.name;
     case NowColumn:
+        // A setting that is set has a value, unless client::commonToBrokers() found several.
+        if (client::isAllBrokers(m_resource) && !row.changes && !entry.value && !entry.sensitive &&
+            entry.source != client::ConfigSource::Default)
+            return tr("depends on the broker");
         return settingValueCell(row);
     case SourceColumn:
         return entry.source == client::ConfigSource::Default ? QString() : sourceText(entry.source);

@@ -118,7 +118,7 @@ Problem measureDisks(const QString& broker, const Result<QList<wire::DiskUsage>>
             continue;
         }
         const auto used = static_cast<double>(std::max<qint64>(0, disk.totalBytes - disk.usableBytes));
-        const auto percent = static_cast<qint64>(std::ceil(100 * used / static_cast<double>(disk.totalBytes)));
+        const auto percent = static_cast<qint64>(std::round(100 * used / static_cast<double>(disk.totalBytes)));
         if (percent <= fullest.value.value)
             continue;
         fullest.value = {percent, {}};

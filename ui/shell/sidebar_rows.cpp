@@ -3,6 +3,8 @@
 #include "ui/shell/problem_badge.h"
 #include "ui/shell/saved_places.h"
 
+#include <QLocale>
+
 namespace ui::shell {
 
 using namespace Qt::StringLiterals;
@@ -66,7 +68,10 @@ QList<SidebarRow> sidebarRows(const SidebarCluster& cluster, const PageRegistry&
                      .isNoteDoubted = !entry.countDoubt.isEmpty()});
         if (entry.location.kind != kTopicList)
             continue;
-        for (const QString& name : listedTopics(cluster.key, topics, shown, troubled)) {
+        const QStringList listed = listedTopics(cluster.key, topics, shown, troubled);
+        if (!listed.isEmpty() && !entry.countWarns && QLocale().toLongLong(entry.count) > listed.size())
+            rows.last().note = Sidebar::tr("%1 of %2", "listed topics").arg(listed.size()).arg(entry.count);
+        for (const QString& name : listed) {
             const bool isPinned = topics.pinned.contains(name);
             const QString unpinned = topics.recent.contains(name) ? u"clock"_s : u"message"_s;
             rows.append({.text = name,

@@ -92,7 +92,7 @@ private slots:
         const auto unknown = [map] {
             return map->scene().graph.nodes.value(map->scene().graph.indexOf(u"unknown:orders"_s));
         };
-        QTRY_COMPARE_WITH_TIMEOUT(unknown().summary, u"Not seen writing"_s, 30'000);
+        QTRY_COMPARE_WITH_TIMEOUT(unknown().summary, u"Not identified yet"_s, 30'000);
         QCOMPARE(rateOf(u"Unknown producer"_s), -1.0);
 
         QVERIFY(write("web", "orders", 200) && write("cron", "orders", 2));
