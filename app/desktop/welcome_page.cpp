@@ -80,15 +80,11 @@ WelcomePage::WelcomePage(ui::shell::PageContext& context, const models::localclu
     m_content = scroll->widget();
     auto* down = new QVBoxLayout(m_content);
     down->setSpacing(6);
-    const auto addCentered = [&](const QString& text, Face face, Ink ink) {
-        auto* label = wrappingLabel(text, m_content, face, ink);
-        label->setAlignment(Qt::AlignHCenter);
-        down->addWidget(label);
-    };
     down->addStretch(2);
     down->addWidget(new IconMark(u"beetle"_s, 40, true, m_content), 0, Qt::AlignHCenter);
-    addCentered(tr("Welcome to Samsa"), Face::Figure, Ink::Primary);
-    addCentered(tr("A workbench for Apache Kafka"), Face::Text, Ink::Secondary);
+    auto* title = wrappingLabel(tr("A workbench for Apache Kafka"), m_content, Face::Figure, Ink::Primary);
+    title->setAlignment(Qt::AlignHCenter);
+    down->addWidget(title);
     down->addSpacing(14);
     m_cards = ui::widgets::cardRow();
     down->addLayout(m_cards);

@@ -112,7 +112,7 @@ private slots:
             rig.trigger(u"go.place.clusters"_s);
             UNTIL(order(rig) == u"production a-staging");
             UNTIL(tests::CountingUser::has(rig.text(), u"^production needs you first\\..*shipping"_s));
-            UNTIL(says(rig, u"a-staging"_s, u"Problems: Stalled\\."_s));
+            UNTIL(says(rig, u"a-staging"_s, u"Problems: Stalled group\\."_s));
 
             pressEnterOn(button(rig, u"Mute"_s, u"production"_s));
             auto* menu = qobject_cast<QMenu*>(tests::waitUntil(u"the menu"_s, QApplication::activePopupWidget));
@@ -140,7 +140,7 @@ private slots:
                 report(shop, Problem::Kind::Stopped, group, false);
             shop->problems()->reportFine(Problem::Kind::Stopped, u"shipping"_s, QDateTime::currentMSecsSinceEpoch());
             rig.trigger(u"go.place.clusters"_s);
-            UNTIL(says(rig, u"shop"_s, u"Problems: Stopped group, Recovering\\."_s));
+            UNTIL(says(rig, u"shop"_s, u"Problems: Stopped group \u00b7 Recovering\\."_s));
         });
     }
 

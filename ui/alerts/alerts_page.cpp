@@ -114,6 +114,8 @@ QWidget* AlertsPage::makeHistoryCard() {
     auto* view = new widgets::TableView(m_historyCard);
     view->setAccessibleName(tr("Alert history"));
     view->setSource(m_history);
+    view->setColumnHidden(HistoryTable::DeliveryColumn, true);
+    m_historyView = view;
     view->sortByColumn(HistoryTable::TimeColumn, Qt::DescendingOrder);
     view->setInitialWidths({{u"status"_s, 110}, {u"alert"_s, 240}, {u"time"_s, 135}, {u"delivery"_s, 150}},
                            u"detail"_s);
@@ -162,7 +164,14 @@ void AlertsPage::refresh() {
         m_ruleView->model()->sort(header->sortIndicatorSection(), header->sortIndicatorOrder());
         m_ruleView->scrollToTop();
     }
-    m_history->setRows(monitor.history().events());
+    const auto usesWebhook = [](const auto& events) {
+        return std::ranges::any_of(
+            events, [](const auto& each) { return each.delivery != models::alerts::Delivery::NoWebhook; });
+    };
+    const auto& events = monitor.history().events();
+    if (usesWebhook(events) != usesWebhook(m_history->rows()))
+        m_historyView->setColumnHidden(HistoryTable::DeliveryColumn, !usesWebhook(events));
+    m_history->setRows(events);
     m_historyCard->setVisible(m_history->rowCount() > 0);
     for (auto* action : {m_edit, m_remove})
         action->setRefusal(currentRule() ? QString() : tr("Select a rule first"));

@@ -50,6 +50,7 @@ private:
     widgets::TableView* m_ruleView = nullptr;
     widgets::StateStack* m_stack = nullptr;
     widgets::Card* m_historyCard = nullptr;
+    widgets::TableView* m_historyView = nullptr;
     widgets::Card* m_webhookCard = nullptr;
     widgets::PlainLabel* m_webhookText = nullptr;
     widgets::Button* m_unlock = nullptr;

@@ -112,7 +112,9 @@ void RestorePanel::updateOption(const Option& option, bool applies, bool suits, 
     option.box->setEnabled(applies);
     option.box->setChecked(applies && m_choices.value(option.box, suits));
     option.box->setAccessibleDescription(note);
+    option.box->setToolTip(note);
     option.note->setText(note);
+    option.note->setVisible(!applies || !suits);
 }
 
 void RestorePanel::setClusters(const QList<std::pair<QString, QString>>& clusters) {

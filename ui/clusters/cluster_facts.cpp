@@ -89,9 +89,12 @@ QString labelsOf(const models::watch::Attention& attention) {
     QStringList labels;
     QHash<QString, qsizetype> counts;
     for (const auto& row : attention.problems) {
-        // Beside a cluster's name, "Stopped" would be said of the cluster.
-        const bool isStopped = row.kind == models::problems::Problem::Kind::Stopped && !row.isRecovering;
-        const QString label = isStopped ? FactsText::tr("Stopped group") : row.label;
+        // Beside a cluster's name, "Stopped" and "Stalled" would be said of the cluster.
+        QString label = row.label;
+        if (row.kind == Problem::Kind::Stopped && !row.isRecovering)
+            label = FactsText::tr("Stopped group");
+        else if (row.kind == Problem::Kind::Stalled && !row.isRecovering)
+            label = FactsText::tr("Stalled group");
         if (!labels.contains(label))
             labels.append(label);
         counts[label] += row.records.size();
@@ -99,7 +102,7 @@ QString labelsOf(const models::watch::Attention& attention) {
     for (QString& label : labels)
         if (const qsizetype count = counts.value(label); count > 1)
             label = FactsText::tr("%1 (%2)").arg(label, models::format::count(count));
-    return labels.join(FactsText::tr(", "));
+    return labels.join(u" \u00b7 "_s);
 }
 
 State stateOfAttention(const models::watch::Attention& attention) {

@@ -45,7 +45,7 @@ WatchingCard::WatchingCard(shell::PageContext& context, QWidget* parent)
     : Card(parent)
     , m_context(context)
     , m_switch(new Switch(this))
-    , m_lead(new widgets::PlainLabel({}, this, theme::Face::Strong))
+    , m_lead(new widgets::PlainLabel(tr("Keep watching when this window is closed"), this, theme::Face::Strong))
     , m_note(new widgets::PlainLabel({}, this, theme::Face::Text, theme::Ink::Secondary)) {
     const auto alerts = [](const theme::Theme& t, bool hovered) {
         const QColor ink = hovered ? t.ink : t.ink2;
@@ -53,7 +53,7 @@ WatchingCard::WatchingCard(shell::PageContext& context, QWidget* parent)
                                  shell::Piece::icon(u"chevron-down"_s, ink, 12)}};
     };
     m_alerts = new shell::FlatButton(widgets::localAction(this, tr("Alerts"), [this] { offerAlerts(); }), alerts, this);
-    m_switch->setAccessibleName(tr("Keep watching when this window is closed"));
+    m_switch->setAccessibleName(m_lead->text());
     m_switch->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
     connect(m_switch, &QAbstractButton::clicked, this, [this](bool isOn) {
         shell::setKeepsWatching(m_context, isOn);
@@ -79,15 +79,11 @@ void WatchingCard::refresh() {
     const std::optional<bool> keeps = shell::keepsWatching(m_context);
     const auto ruled = static_cast<int>(std::ranges::count(m_clusters, true, &ClusterFacts::hasRules));
     m_switch->setChecked(keeps == true);
-    if (keeps == true)
-        m_lead->setText(tr("Samsa keeps watching when this window is closed."));
-    else if (!keeps && ruled > 0)
-        m_lead->setText(tr("Samsa asks whether to keep watching when you close this window."));
-    else
-        m_lead->setText(tr("Samsa stops watching when this window is closed."));
     if (ruled == 0)
         m_note->setText(keeps == true ? tr("It watches only clusters with alert rules, and none has any.")
                                       : tr("No cluster has alert rules."));
+    else if (!keeps)
+        m_note->setText(tr("Samsa will ask when you close it."));
     else if (ruled == 1)
         m_note->setText(
             tr("%1 has alert rules.").arg(std::ranges::find(m_clusters, true, &ClusterFacts::hasRules)->name));

@@ -243,6 +243,13 @@ void BrokersPage::showAnswer(const models::operations::Answer& answer) {
 }
 
 void BrokersPage::setContent(const Content& content) {
+    constexpr int kRackColumn = 2;
+    const auto lacksRacks = [](const Content& of) {
+        return !of.report.brokers.isEmpty() &&
+               std::ranges::all_of(of.report.brokers, [](const auto& each) { return each.node.rack.isEmpty(); });
+    };
+    if (lacksRacks(content) != lacksRacks(m_content))
+        m_brokers->setColumnHidden(kRackColumn, lacksRacks(content));
     m_content = content;
     const auto& report = content.report;
     m_brokers->setRows(brokerTable(report, cluster()->brokers().data.get()));
@@ -341,21 +348,9 @@ shell::PageHeader BrokersPage::header() const {
         header.actions.prepend(m_electUnclean);
         header.quiet.append(m_electUnclean);
     }
-    const auto& brokers = m_content.report.brokers;
     const auto seen = cluster()->brokers();
-    int failing = 0;
-    shell::Location firstFailing;
-    for (const auto& broker : brokers) {
-        if (!isFailing(stateOf(broker, seen.data.get())))
-            continue;
-        ++failing;
-        if (firstFailing.isEmpty())
-            firstFailing = {location().cluster, u"brokers"_s, {}, {{u"selected"_s, QString::number(broker.node.id)}}};
-    }
     if (seen && !seen->certainty.isExact())
         return header;
-    if (failing > 0)
-        header.pills.append({tr("%L1 unavailable").arg(failing), Tone::Bad, {}, firstFailing});
     if (const auto moving = static_cast<int>(m_content.progress.table.rows.size()); moving > 0)
         header.pills.append({tr("%Ln partition(s) moving", nullptr, moving), Tone::Info, {}, tabLocation(u"moves"_s)});
     else if (throttle())

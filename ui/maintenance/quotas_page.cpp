@@ -69,11 +69,13 @@ void QuotasPage::makeCheck() {
         m_effective->horizontalHeader()->sizeHint().height() +
         m_effective->verticalHeader()->defaultSectionSize() * static_cast<int>(none.rows.size()) + 4);
     card->body()->addWidget(m_effective);
+    m_effective->hide();
     cards()->addWidget(card);
     m_checkCard = card;
 }
 
 void QuotasPage::check() {
+    m_effective->setVisible(!m_user->text().isEmpty() || !m_client->text().isEmpty() || !m_address->text().isEmpty());
     m_effective->setRows(effectiveQuotaTable(
         m_quotas, {quotaUser(m_user->text()), m_client->text().trimmed(), m_address->text().trimmed()}));
 }

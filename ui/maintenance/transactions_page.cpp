@@ -89,6 +89,12 @@ void TransactionsPage::showAnswer(const models::operations::Answer& answer) {
 }
 
 void TransactionsPage::setContent(const Content& content) {
+    constexpr int kIdColumn = 1;
+    const auto lacksIds = [](const Content& of) {
+        return !of.producers.rows.isEmpty() && of.report.transactions.isEmpty();
+    };
+    if (lacksIds(content) != lacksIds(m_content))
+        m_producers->setColumnHidden(kIdColumn, lacksIds(content));
     m_content = content;
     m_summary->setSummary(summarizeTransactions(content.report, cluster()->hasLimitedAccess()));
     m_transactions->setRows(content.transactions);

@@ -209,9 +209,14 @@ void CleanupEffect::showPreview() {
     const auto& preview = m_analysis->preview();
     const auto survey = m_analysis->survey();
     const auto wanted = CleanupSettings::of(m_settings->values(true));
-    m_headline->set(preview.headline, preview.doubts.join(u' '));
+    // The form beside it already states the rule of retention, so its effect comes first.
+    const bool leadsWithTime = !wanted.compact && !preview.earliest.isEmpty();
+    if (leadsWithTime)
+        m_headline->set(preview.earliest, (preview.doubts + QStringList{preview.earliestDoubt}).join(u' ').trimmed());
+    else
+        m_headline->set(preview.headline, preview.doubts.join(u' '));
     m_earliest->set(preview.earliest, preview.earliestDoubt);
-    m_earliest->setVisible(!preview.earliest.isEmpty());
+    m_earliest->setVisible(!preview.earliest.isEmpty() && !leadsWithTime);
     m_sentences->setText(preview.sentences.join(u' '));
     m_sentences->setVisible(!preview.sentences.isEmpty());
     m_bar->set(preview.keptBytes, preview.freedBytes);

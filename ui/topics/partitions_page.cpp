@@ -170,8 +170,9 @@ shell::PageHeader PartitionsPage::header() const {
     if (worst != shown->partitions.end() && (tone == theme::Tone::Bad || tone == theme::Tone::Warn))
         counted = {
             place().cluster, place().kind, shown->name, {{u"selected"_s, u"%1-%2"_s.arg(shown->name).arg(worst->id)}}};
-    header.pills.append(
-        {status.text, tone, shown->error ? shell::whatFailed(*shown->error) : status.explanation, counted});
+    if (tone != theme::Tone::Good)
+        header.pills.append(
+            {status.text, tone, shown->error ? shell::whatFailed(*shown->error) : status.explanation, counted});
     if (shown->internal)
         header.pills.append({tr("internal"), theme::Tone::Info});
     if (isTiered())

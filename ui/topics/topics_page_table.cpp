@@ -139,9 +139,12 @@ void TopicsPage::reserveWidths(const models::session::TopicsSnapshot& topics) {
                                     {u"messages"_s, 110},
                                     {u"state"_s, healthy ? kHealthyState : kWarningState}};
     // "Messages in" says much the same as "Bytes in", and the number of replicas hardly differs between topics.
+    QStringList goFirst{u"byteRate"_s,   u"replicas"_s, u"recent"_s, u"format"_s,   u"keeps"_s,
+                        u"partitions"_s, u"readers"_s,  u"rate"_s,   u"lastWrite"_s};
+    if (healthy)
+        goFirst.prepend(u"state"_s);
     if (std::exchange(m_leastWidths, least) != least)
-        m_table->setNarrow(least, {u"byteRate"_s, u"replicas"_s, u"recent"_s, u"format"_s, u"keeps"_s, u"partitions"_s,
-                                   u"readers"_s, u"rate"_s, u"lastWrite"_s});
+        m_table->setNarrow(least, goFirst);
 }
 
 QList<double> TopicsPage::recent(const QString& topic) const {
