@@ -146,6 +146,11 @@ QString batchHeadline(const QList<Plan>& plans, const Plan& batch) {
     if (!headline.isEmpty() &&
         std::ranges::all_of(plans, [&](const Plan& plan) { return headlineBy(plan) == headline; }))
         return headline;
+    const Plan& first = plans.first();
+    const Plan& last = plans.last();
+    if (count == 2 && first.change->auditKind() != last.change->auditKind() && !first.headline.isEmpty() &&
+        !last.headline.isEmpty())
+        return first.headline + u' ' + last.headline;
     return batch.losses.isEmpty() ? Text::tr("%n change(s) will be applied.", nullptr, count)
                                   : Text::tr("%n change(s) will be applied, and data will be lost.", nullptr, count);
 }
@@ -166,7 +171,7 @@ void addWords(Plan& batch, const QList<Plan>& plans) {
     });
     for (const auto& plan : plans)
         for (auto each : plan.affected) {
-            if (plans.size() > 1 && each.name != plan.target)
+            if (plans.size() > 1 && each.name != plan.target && each.kind != operations::Affected::Kind::User)
                 each.effect = u"%1: %2"_s.arg(plan.target, each.effect);
             batch.affected.append(each);
         }
@@ -197,9 +202,17 @@ QString batchDoneText(const QList<Plan>& plans, const QStringList& targets) {
 void addState(Plan& batch, const QList<Plan>& plans) {
     QStringList expectations;
     QSet<QString> assumed;
+    QSet<QString> essentials;
     for (const auto& plan : plans) {
         expectations.append(plan.expectation);
         for (auto line : plan.lines) {
+            // A setting that many targets get has to be shown only once.
+            if (line.weight == operations::PlanLine::Weight::Essential) {
+                const QString setting = line.what + u'=' + line.after;
+                if (essentials.contains(setting))
+                    line.weight = operations::PlanLine::Weight::Usual;
+                essentials.insert(setting);
+            }
             if (plan.linesOmitTarget && line.what != plan.target)
                 line.what.prepend(plan.target + u": "_s);
             // The content of several messages would bury the plan's sentences.

@@ -63,6 +63,7 @@ void nameConsumersAtRisk(Plan& plan, const operations::Context& context, const Q
 /// Says what the new version does to readers, which a registry checks only as far as its compatibility level asks.
 /// Returns whether any reader may be harmed.
 bool describeChanges(Plan& plan, SubjectClient& client, int latest, const SchemaVersion& next) {
+    constexpr qsizetype kMisreadShownMax = 5;
     constexpr qsizetype kDetailsMax = 20;
     const auto before = fetchParsedVersion(client, next.subject, latest);
     const auto after = resolveVersion(client, next);
@@ -85,9 +86,17 @@ bool describeChanges(Plan& plan, SubjectClient& client, int latest, const Schema
         else
             plan.warnings.append(verdict.headline + u' ' + verdict.detail);
     }
-    for (const auto& change : changes.changes.mid(0, kDetailsMax))
-        plan.details.append(
-            Text::tr("%1 is %2: %3.").arg(changedFieldText(change), changeKindText(change.kind), change.what));
+    QStringList misread;
+    QStringList others;
+    for (const auto& change : changes.changes) {
+        const bool isMisread =
+            change.oldReaders.outcome == Outcome::Misreads || change.newReaders.outcome == Outcome::Misreads;
+        (isMisread ? misread : others)
+            .append(Text::tr("%1 is %2: %3.").arg(changedFieldText(change), changeKindText(change.kind), change.what));
+    }
+    // The user needs these to decide whether to allow the harm.
+    plan.consequences += misread.mid(0, kMisreadShownMax);
+    plan.details += (misread.mid(kMisreadShownMax) + others).mid(0, kDetailsMax);
     return mayHarm;
 }
 

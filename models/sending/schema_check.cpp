@@ -234,9 +234,9 @@ private:
         } else if (!latest) {
             note(Text::tr("Samsa could not check whether %1 has a schema: %2").arg(topic, latest.error().why));
         } else if (!m_target.isNamed() && m_newest.count == 0) {
-            detail(Text::tr("Samsa could not check whether %1 has a schema: it knows no schema registry for the target "
-                            "and found no message to compare with.")
-                       .arg(topic));
+            note(Text::tr("Samsa could not check whether %1 has a schema: it knows no schema registry for the target "
+                          "and found no message to compare with.")
+                     .arg(topic));
         }
     }
 

@@ -447,7 +447,7 @@ Result<operations::Plan> AlterConfig::plan(operations::Context& context) const {
             return fail(ErrorCode::Unsupported, what, Text::tr("give the whole value of %1").arg(setting.name));
         const auto transition = transitionOf(context, *this, setting, *entry);
         transitions.append(transition);
-        plan.lines.append(transition.line());
+        plan.lines.append(operations::essential(transition.line()));
         describeConsequence(transition, plan);
         if (resource.kind == ResourceKind::Topic)
             warnOfMissingReplicas(context, resource.name, transition, plan);

@@ -179,7 +179,7 @@ Result<operations::Plan> CreateTopic::plan(operations::Context& context) const {
     const auto settings = shownSettings(decided);
     for (const auto& [setting, value] : settings.asKeyValueRange()) {
         const QString meaning = settingShown(setting, value);
-        plan.lines.append({setting, {}, value, meaning == value ? QString() : meaning});
+        plan.lines.append(operations::essential({setting, {}, value, meaning == value ? QString() : meaning}));
         if (const QString warning = implausibleValueWarning(setting, value); !warning.isEmpty())
             plan.warnings.append(warning);
         if (const QString limit = sizeLimitSentence(setting, value, decided.partitions); !limit.isEmpty())

@@ -154,7 +154,8 @@ private slots:
             const auto ids = transferOf(kPaymentWithId1, Transfer::Origin::OtherCluster, target);
             QVERIFY(textsOf(checkSchemas(ids)).contains(u"could not check what"));
             const auto plain = transferOf("{}", Transfer::Origin::Form, target);
-            QVERIFY(checkSchemas(plain).value(0).text.contains(u"could not check whether payments has a schema"));
+            QVERIFY(textsOf(checkSchemas(plain), Finding::Level::Note)
+                        .contains(u"could not check whether payments has a schema"));
         }
         auto blind = transferOf("{}", Transfer::Origin::File, {});
         blind.target.newest.error = Error{ErrorCode::NotAuthorized, {}, u"not authorized"_s};

@@ -130,8 +130,9 @@ private slots:
 
     void aSettingIsChangedAndUndone() {
         const auto plan = set("retention.ms=2h");
-        QCOMPARE(plan.lines, (QList<operations::PlanLine>{{u"retention.ms"_s, u"604800000 (default)"_s, u"7200000"_s,
-                                                           u"from 7 days to 2 h"_s}}));
+        const operations::PlanLine row{u"retention.ms"_s, u"604800000 (default)"_s, u"7200000"_s,
+                                       u"from 7 days to 2 h"_s};
+        QCOMPARE(plan.lines, QList<operations::PlanLine>{operations::essential(row)});
         QVERIFY(plan.safety == Safety::Disruptive && plan.warnings.isEmpty());
         QVERIFY(m_rig->apply(plan).value().seen);
         QCOMPARE(described()[u"settings"][0][u"value"].toString(), u"7200000"_s);
