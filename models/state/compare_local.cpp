@@ -3,6 +3,7 @@
 #include "models/access/alter_acls.h"
 #include "models/client/registry_settings.h"
 #include "models/localcluster/local_cluster.h"
+#include "models/replay/file_source.h"
 #include "models/state/add_local_user.h"
 #include "models/state/comparison.h"
 #include "models/state/file_checker.h"
@@ -32,16 +33,18 @@ Result<void> compareShape(Comparison& comparison) {
         if (!wanted || !found || wanted == found)
             return;
         const QString inFile = QVariant(*wanted).toString(), inCluster = QVariant(*found).toString();
-        keepDifferent(
-            comparison,
-            {.kind = Kind::Cluster,
-             .name = comparison.context.cluster().name,
-             .property = key,
-             .actual = inCluster,
-             .declared = inFile,
-             .note = Text::tr("The cluster was started with %1: %2. To get the file's %3, delete the cluster first.")
-                         .arg(key, inCluster, inFile),
-             .line = comparison.lineOf(Kind::Cluster, {}, key)});
+        // Whoever fits a file to a cluster may have chosen its shape on purpose.
+        const QString note =
+            comparison.options.fit
+                ? Text::tr("The cluster was started with %1: %2, so the file's %3 is not used.")
+                : Text::tr("The cluster was started with %1: %2. To get the file's %3, delete the cluster first.");
+        keepDifferent(comparison, {.kind = Kind::Cluster,
+                                   .name = comparison.context.cluster().name,
+                                   .property = key,
+                                   .actual = inCluster,
+                                   .declared = inFile,
+                                   .note = note.arg(key, inCluster, inFile),
+                                   .line = comparison.lineOf(Kind::Cluster, {}, key)});
     };
     compare(u"brokers"_s, declared.brokers, actual.brokers);
     compare(u"port"_s, declared.port, actual.port);
@@ -119,6 +122,18 @@ QString obstacleOfSeed(const Comparison& comparison, const SendSeed& seed, SeedS
     return {};
 }
 
+/// Says why an import would refuse the file, whatever the topic's schema is. It is empty if it would not.
+QString faultInSeedFile(const SendSeed& seed) {
+    replay::ReplayControl control;
+    const auto facts = replay::inspectFile(seed.file, control, {.keyField = seed.keyField}, {{}, seed.topic});
+    if (!facts)
+        return u"%1: %2"_s.arg(seed.file, facts.error().why);
+    if (facts->problems.isEmpty())
+        return {};
+    const auto& [line, problem] = facts->problems.first();
+    return Text::tr("%1, line %2: %3").arg(seed.file, QString::number(line), problem);
+}
+
 Result<void> compareSeeds(Comparison& comparison) {
     const ClusterState& declared = comparison.declared;
     const auto subjects = declared.schemas.value_or(Schemas()).subjects.value_or(QMap<QString, Subject>());
@@ -132,18 +147,22 @@ Result<void> compareSeeds(Comparison& comparison) {
         const SeedStatus status = TRY(change.status(comparison.context));
         if (status == SeedStatus::Sent)
             continue;
-        const Difference difference{.action = Difference::Action::Create,
-                                    .kind = Kind::Seed,
-                                    .name = topic,
-                                    .declared = seed.file,
-                                    .note = obstacleOfSeed(comparison, change, status),
-                                    .line = seed.line};
+        Difference difference{.action = Difference::Action::Create,
+                              .kind = Kind::Seed,
+                              .name = topic,
+                              .declared = seed.file,
+                              .note = obstacleOfSeed(comparison, change, status),
+                              .line = seed.line};
         if (!difference.note.isEmpty()) {
             keepDifferent(comparison, difference);
             continue;
         }
+        difference.note = faultInSeedFile(change);
+        if (difference.note.isEmpty())
+            comparison.addChange(Stage::Seed, change);
+        else
+            difference.action = Difference::Action::Impossible;
         comparison.add(difference);
-        comparison.addChange(Stage::Seed, change);
     }
     return {};
 }

@@ -93,6 +93,15 @@ private slots:
         QCOMPARE(orders(u"shop"_s), "a,b,");
     }
 
+    void aSeedThatCannotBeReadIsRefusedBeforeAnyChange() {
+        enterProject(u"shop"_s);
+        write(u"orders.jsonl"_s, "{\"id\": \"a\"}\n{\"id\": \"K\xF6ln\"}\n");
+        QVERIFY(says(up() + u" --no-state --registry"_s, ""));
+        const auto refused = samsa(u"state apply samsa.yaml --yes -c shop"_s);
+        QVERIFY2(refused.code != 0 && (refused.out + refused.err).contains("not UTF-8"), refused.err.constData());
+        QVERIFY(!samsa(u"topic list -c shop"_s).out.contains("orders"));
+    }
+
     void aSeedThatTheTopicHasLostIsSentAgain() {
         enterProject(u"shop"_s);
         QVERIFY(says(up(), ""));
@@ -106,7 +115,7 @@ private slots:
         enterProject(u"one/shop"_s);
         QVERIFY(says(up() + u" shop --brokers 1"_s, "shop: running"));
         QVERIFY(says(u"cluster down"_s, "shop-2", 3));
-        QVERIFY(says(up() + u" --brokers 2"_s, "started with brokers: 2"));
+        QVERIFY(says(up() + u" --brokers 2"_s, "started with brokers: 2, so the file's 1 is not used"));
         enterProject(u"two/shop"_s);
         QVERIFY(says(u"cluster down --delete"_s, "shop-3", 3));
         enterProject(u"one/shop"_s);
