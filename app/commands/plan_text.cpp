@@ -51,12 +51,14 @@ bool saysTheSame(const Affected& affected, const QString& warning) {
     return !affected.replaces.isEmpty() && warning.contains(affected.replaces);
 }
 
-/// It leaves out those whose line would only repeat a warning.
+/// It leaves out those whose line would only repeat a warning. A short plan also leaves out users who only gain access,
+/// because its rows name them.
 QStringList affectedLines(const Plan& plan, bool withDetails) {
     QList<Affected> affected = plan.affected;
-    affected.removeIf([&plan](const Affected& each) {
+    affected.removeIf([&plan, withDetails](const Affected& each) {
         const auto isSame = [&each](const QString& warning) { return saysTheSame(each, warning); };
         return plan.warnings.contains(each.effect) ||
+               (each.kind == Affected::Kind::User && !each.isHarmed && !withDetails) ||
                (each.kind == Affected::Kind::Producers && std::ranges::any_of(plan.warnings, isSame));
     });
     const bool describesAll =

@@ -86,9 +86,27 @@ public:
                     .arg(shown(changes::someOf(strangers))));
     }
 
+    /// Whether the effect is a gain on nothing but what the added ACLs spell out. A prefix that covers an existing
+    /// topic says more than its row.
+    [[nodiscard]] bool isLiteral(const Effect& effect) const {
+        const auto isSpelledOut = [&](const QString& name) {
+            return std::ranges::any_of(m_change.added, [&](const AclRule& rule) {
+                const QString spelled = rule.pattern == AclPattern::Prefixed ? QString(rule.name + u'*') : rule.name;
+                return rule.principal == effect.principal && rule.resource == effect.resource && spelled == name;
+            });
+        };
+        return effect.gained && !effect.names.isEmpty() && effect.count <= effect.names.size() &&
+               std::ranges::all_of(effect.names, isSpelledOut);
+    }
+
     void describeEffects() {
         const auto effects = effectsOf(m_change.before, m_change.after, m_known, m_before.settings());
-        m_plan.consequences = sentencesOf(effects, kSentencesMax);
+        const bool repeatsRows =
+            effects.size() > 1 && std::ranges::all_of(effects, [this](const Effect& each) { return isLiteral(each); });
+        const QStringList sentences = sentencesOf(effects, kSentencesMax);
+        m_plan.consequences = repeatsRows ? QStringList() : sentences;
+        if (repeatsRows)
+            m_plan.details += sentences;
         QMap<QString, bool> loses;
         for (const auto& effect : effects)
             if (!effect.principal.isEmpty())
@@ -97,7 +115,7 @@ public:
             m_plan.affected.append({operations::Affected::Kind::User, shown(principal),
                                     isHarmed ? Text::tr("Loses access.") : Text::tr("Gains access."), isHarmed});
         noteUnmatchedPrefixes();
-        if (m_plan.consequences.isEmpty())
+        if (m_plan.consequences.isEmpty() && !repeatsRows)
             m_plan.consequences.append(Text::tr("Nobody's access changes."));
         m_plan.headline = effects.size() <= 1
                               ? m_plan.consequences.first()

@@ -335,10 +335,11 @@ void describeLosses(const Doomed& doomed, Plan& plan) {
         if (!plan.undoIsPartial)
             plan.harms.removeIf(
                 [](const operations::Harm& each) { return each.kind == operations::HarmKind::DataLoss; });
-    } else if (const auto topics = static_cast<int>(doomed.topics.size()); !plan.losses.isEmpty()) {
-        plan.headline = plan.lossesWithCopy.size() == 1 && topics == 1
+    } else if (!plan.losses.isEmpty()) {
+        // The topics are not counted, because some may be empty or have nothing beyond their new retention.
+        plan.headline = plan.lossesWithCopy.size() == 1 && doomed.topics.size() == 1
                             ? plan.losses.first()
-                            : Text::tr("Messages of %n topic(s) will be deleted.", nullptr, topics);
+                            : Text::tr("Messages will be deleted.");
     }
     if (!plan.undoIsPartial)
         plan.headline += u' ' + Text::tr("You can undo this for %n day(s).", nullptr, kCopyDays);

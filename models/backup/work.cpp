@@ -95,8 +95,8 @@ Result<platform::Descriptor> lockFor(const QString& name, const QString& key) {
 }
 
 QString spaceSentence(qint64 bytes, qint64 freeBytes) {
-    const QString size = bytes < 0 ? Text::tr("Its size is unknown.")
-                                   : Text::tr("It takes about %1 before compression.").arg(format::bytes(bytes));
+    const QString size =
+        bytes < 0 ? Text::tr("Its size is unknown.") : Text::tr("It takes about %1.").arg(format::bytes(bytes));
     return freeBytes < 0 ? size : QString(size + u' ' + Text::tr("Free space: %1.").arg(format::bytes(freeBytes)));
 }
 

@@ -35,6 +35,19 @@ bool tendsToRemoveEarlier(const CleanupSettings& wanted, const CleanupSettings& 
 
 } // namespace
 
+namespace {
+
+/// A start that lies in the future needs no reasons here. The preview and samsa topic compaction give them.
+QStringList timingSentences(const CompactionForecast& forecast, const CleanupSettings& wanted) {
+    QStringList sentences{firstCompactionSentence(forecast)};
+    const bool hasStart = forecast.next.kind == Due::Kind::At && forecast.next.inMs > 0;
+    if (!hasStart || forecast.holds.openTransaction)
+        sentences += holdSentences(forecast, wanted);
+    return sentences;
+}
+
+} // namespace
+
 topics::CleanupSentences compareCompaction(const TopicSurvey& survey, const CleanupSettings& inForce,
                                            const CleanupSettings& wanted, qint64 nowMs) {
     const auto before = forecastCompaction(survey.partitions, inForce, inForce, nowMs);
@@ -72,7 +85,7 @@ topics::CleanupSentences compareCompaction(const TopicSurvey& survey, const Clea
                                                    "Settings page and samsa topic compaction can read all of it.")
                                       .arg(survey.problems.value(0)));
     else if (after.eventualRecords >= 1)
-        sentences.consequences << firstCompactionSentence(after) << holdSentences(after, wanted);
+        sentences.consequences += timingSentences(after, wanted);
     const qint64 keyless = survey.keyless();
     sentences.allHaveKeys = complete && keyless == 0;
     if (keyless > 0 && !inForce.compact)

@@ -25,11 +25,11 @@
 namespace models::replay {
 namespace {
 
-/// "at most 300 (about 12 kB)"
+/// "at most 300 (about 12 kB uncompressed)"
 QString withSizeGuess(const QString& count, const Prepared& prepared) {
     const qint64 guess = prepared.bytesGuess();
     return guess < 0 ? Text::tr("%1 (size unknown)").arg(count)
-                     : Text::tr("%1 (about %2)").arg(count, format::bytes(guess));
+                     : Text::tr("%1 (about %2 uncompressed)").arg(count, format::bytes(guess));
 }
 
 /// The facts that must not change between the plan and the start. The sample may differ.
