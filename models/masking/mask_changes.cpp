@@ -1,6 +1,7 @@
 #include "models/masking/mask_changes.h"
 
 #include "models/base/format.h"
+#include "models/base/names.h"
 #include "models/masking/earlier_copies.h"
 #include "models/masking/managed_rules.h"
 #include "models/masking/masker.h"
@@ -58,12 +59,16 @@ QString placesOf(const QList<Rule>& rules) {
                              : Text::tr("%n field(s)", nullptr, static_cast<int>(rules.size()));
 }
 
-/// It is empty if nothing could be read.
-QList<client::Record> sampleIfReachable(const client::ClientConfig& config, const ManagedRules& managed,
-                                        const QString& topic) {
-    const bool exists =
-        managed.metadata && std::ranges::count(managed.metadata->topics, topic, &client::TopicState::name) > 0;
-    return exists ? sampleTopic(config, topic).value_or(QList<client::Record>()) : QList<client::Record>();
+/// The first few of the existing topics that a rule's name or pattern matches.
+QStringList topicsToSample(const ManagedRules& managed, const Rule& rule) {
+    constexpr qsizetype kTopicsMax = 5;
+    QStringList names;
+    if (managed.metadata)
+        for (const auto& topic : managed.metadata->topics)
+            if (topic.name == rule.topic || (matchesGlob(rule.topic, topic.name, true) && !topic.internal))
+                names.append(topic.name);
+    names.sort();
+    return names.mid(0, kTopicsMax);
 }
 
 /// The fields of the topic's keys that repeat a value which `rules` mask.
@@ -83,19 +88,21 @@ QMap<QString, QStringList> checkFields(const client::ClientConfig& config, const
                                        const QList<Rule>& rules, operations::Plan& plan) {
     QMap<QString, QList<client::Record>> samples;
     for (const auto& rule : rules) {
-        if (!samples.contains(rule.topic))
-            samples.insert(rule.topic, sampleIfReachable(config, managed, rule.topic));
-        const auto sample = samples.value(rule.topic);
         qsizetype lacking = 0;
         bool isFound = false;
-        if (!sample.isEmpty()) {
+        for (const auto& topic : topicsToSample(managed, rule)) {
+            if (!samples.contains(topic))
+                samples.insert(topic, sampleTopic(config, topic).value_or(QList<client::Record>()));
+            const auto sample = samples.value(topic);
             const auto decoder =
-                std::make_shared<serdes::Decoder>(serdes::Choice(), registry::Registry::of(config), rule.topic);
-            Masker masker(Masks{{Rule{rule.topic, rule.field, Method::Hide}}}, rule.topic, decoder, decoder);
+                std::make_shared<serdes::Decoder>(serdes::Choice(), registry::Registry::of(config), topic);
+            Masker masker(Masks{{Rule{topic, rule.field, Method::Hide}}}, topic, decoder, decoder);
             isFound = std::ranges::any_of(sample, [&](const client::Record& record) {
                 lacking += masker.mask(record) ? 1 : 0;
                 return masker.hits().value(0) > 0;
             });
+            if (isFound)
+                break;
         }
         if (!isFound && lacking > 0)
             plan.warnings.append(Text::tr("No message in a sample of %1 has %2. If the name is mistyped, this rule "

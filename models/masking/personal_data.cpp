@@ -13,12 +13,19 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-bool hasIbanChecksum(QString text) {
+/// One in 97 hexadecimal IDs has the checksum by chance, so these also need a country and its length.
+bool isHexadecimalId(const QString& upperCase) {
+    static const QRegularExpression pattern(
+        uR"(^(?!(AD.{22}|AE.{21}|BA\d{18}|BE\d{14}|BF.{26}|CF.{25}|DE\d{20}|EE\d{18})$)[0-9A-F]+$)"_s);
+    return upperCase.contains(pattern);
+}
+
+bool isIban(QString text) {
     text = text.remove(u' ').toUpper();
     int rest = 0;
     for (const QChar c : text.sliced(4) + text.first(4))
         rest = c.isDigit() ? (rest * 10 + c.digitValue()) % 97 : (rest * 100 + c.unicode() - 'A' + 10) % 97;
-    return text.size() >= 15 && rest == 1;
+    return text.size() >= 15 && rest == 1 && !isHexadecimalId(text);
 }
 
 bool hasLuhnChecksum(QString text) {
@@ -157,8 +164,8 @@ QList<PersonalPart> personalParts(const QString& text) {
             const QString found = match.captured(group);
             const auto span = std::ranges::subrange(isTaken.begin() + match.capturedStart(group),
                                                     isTaken.begin() + match.capturedEnd(group));
-            if ((kind == Personal::Iban && !hasIbanChecksum(found)) ||
-                (kind == Personal::Card && !hasLuhnChecksum(found)) || std::ranges::find(span, true) != span.end())
+            if ((kind == Personal::Iban && !isIban(found)) || (kind == Personal::Card && !hasLuhnChecksum(found)) ||
+                std::ranges::find(span, true) != span.end())
                 continue;
             std::fill(span.begin(), span.end(), true);
             parts.append({match.capturedStart(group), found.size(), kind});

@@ -152,6 +152,8 @@ private slots:
         const auto mistyped = command(u"mask add orders emial email -c prod --plan"_s);
         QCOMPARE((mistyped.out + mistyped.err).count("No message in a sample"), 1);
         QVERIFY((mistyped.out + mistyped.err).simplified().contains("has value.emial in orders"));
+        const auto byPattern = command(u"mask add ord* emial email -c prod --plan"_s);
+        QCOMPARE((byPattern.out + byPattern.err).count("No message in a sample"), 1);
         QCOMPARE(command(u"mask add orders value.email -c prod --yes"_s).code, 0);
 
         QSet<QString> values;

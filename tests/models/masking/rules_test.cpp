@@ -160,6 +160,15 @@ private slots:
         QCOMPARE(reasons.size(), 4);
     }
 
+    void aTraceIdWithTheChecksumOfAnIbanIsNoAccount() {
+        QList<models::client::Record> sample(200, tests::withValue(tests::quotedJson("{`trace`:`0`,`ref`:`none`}")));
+        sample.append(tests::withValue(
+            tests::quotedJson("{`trace`:`de347c1f09ab34e5d6f70812c9ba45e3`,`ref`:`DE44500105175407324931`}")));
+        const auto found = suggestRules(sample, models::masking::Masks(), u"orders"_s, {}, {});
+        QCOMPARE(found.size(), 1);
+        QCOMPARE(found.first().rule.field, u"value.ref"_s);
+    }
+
     void suggestsNamesThatRepeatOrAreBesideAnAddress() {
         QList<models::client::Record> sample;
         for (const char* name : {"Ada L", "Bob M", "Eve N"})
