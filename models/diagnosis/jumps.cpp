@@ -199,8 +199,12 @@ void nameRecentJumps(Examination& examination) {
     if (const auto skips = recentJumps(history, reported, Jump::Kind::Skip); !skips.isEmpty()) {
         if (finding.cause == Cause::None)
             finding.sentence = Text::tr("The group is not behind, but it has skipped messages.");
-        sentences << Text::tr("Its offsets were moved forward by %1, most recently at %2.")
-                         .arg(format::count(distanceOf(skips)), momentText(skips.first().timeMs, history.nowMs));
+        Partitions skipped = reported;
+        skipped.removeIf(
+            [&skips](const auto* each) { return std::ranges::count(skips, each->partition, &Jump::partition) == 0; });
+        sentences << Text::tr("In %1, the group's offsets were moved forward by %2, most recently at %3.")
+                         .arg(Examination::namesOf(skipped), format::count(distanceOf(skips)),
+                              momentText(skips.first().timeMs, history.nowMs));
         finding.figures.insert(u"skipped"_s, distanceOf(skips));
     }
     const auto resets = recentJumps(history, reported, Jump::Kind::Reset);

@@ -497,6 +497,7 @@ const Plot kJumps[] = {
          s.partitions[0].committed = 500;
          s.watch(10);
          QVERIFY(s.last.headline().contains(u"skipped") && s.last.first().evidence.contains(u"forward by 500"));
+         QVERIFY(s.last.first().evidence.contains(u"-0, the group's offsets were moved"));
      }},
 };
 
