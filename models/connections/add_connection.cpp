@@ -30,14 +30,18 @@ Result<PastedConnection> readSettings(const operations::Arguments& arguments) {
         const QString text = decodeSettingsFile(arguments.bytes(u"file"_s));
         const auto environment = QProcessEnvironment::systemEnvironment();
         const QString path = arguments.text(u"@file"_s);
+        const auto settings = client::readProperties(text, environment, path);
         // The form lets the user repair these afterwards; a command would save a connection that cannot work.
-        if (const auto problem =
-                client::readProperties(text, environment, path).firstProblem(!arguments.has(u"servers"_s)))
+        if (const auto problem = settings.firstProblem(!arguments.has(u"servers"_s)))
             return std::unexpected(*problem);
+        // The problems that remain concern the file's servers, which --servers replaces.
+        const bool hasOnlyServers = !settings.problems.isEmpty() && settings.config == client::ClientConfig();
         const auto read = parsePasted(text, environment, path);
-        if (!read)
+        if (!read && !hasOnlyServers)
             return fail(read.error().code, u"--file"_s, read.error().why);
-        pasted = *read;
+        pasted = read.value_or(PastedConnection());
+        for (const auto& problem : settings.problems)
+            pasted.note.remove(u"%1: %2."_s.arg(problem.what, problem.why));
     }
     if (arguments.has(u"servers"_s)) {
         QString& servers = pasted.config.bootstrapServers;

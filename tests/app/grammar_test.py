@@ -157,6 +157,13 @@ class GrammarTest(unittest.TestCase):
             self.assertFalse(any(map(refuses, lines)))
         self.assertIn("takes no name", samsa("cluster down local --all --delete").stderr)
 
+    def test_given_servers_replace_those_that_a_file_disagrees_about(self):
+        self.addCleanup(samsa, "connection remove bound -y")
+        settings = "spring.kafka.bootstrap-servers=localhost:2\nspring.cloud.stream.kafka.binder.brokers=localhost:3\n"
+        added = samsa("connection add bound --file - --servers localhost:1 -y", settings)
+        self.assertEqual(added.returncode, 0, added.stderr)
+        self.assertIn("localhost:1", samsa("connection describe bound").stdout)
+
     def test_a_connection_saves_the_registry_that_it_is_given(self):
         self.addCleanup(samsa, "connection remove typed -y")
         added = samsa("connection add typed --file - --registry http://localhost:2 -y", "KAFKA_BROKERS=localhost:1 # a")
