@@ -73,6 +73,10 @@ FileDecoder::FileDecoder(const QString& encoding) {
 
 void FileDecoder::setEncoding(const char* name) {
     m_encoding = qstricmp(name, "UTF-8") == 0 ? "" : name;
+    // People write "Shift JIS" and "Windows 1252".
+    for (const char* known : kTextEncodings)
+        if (QByteArray(known).replace('_', ' ').replace('-', ' ').compare(name, Qt::CaseInsensitive) == 0)
+            m_encoding = known;
 }
 
 bool FileDecoder::append(std::string_view piece, std::string& to) {

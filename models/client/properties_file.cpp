@@ -117,7 +117,10 @@ Result<QString> textOfFile(const QString& path) {
     const QByteArray bytes = file.read(kFileBytesMax + 1);
     if (bytes.size() > kFileBytesMax)
         return fail(ErrorCode::Invalid, path, Reason::tr("this is too large to be client settings"));
-    return decodeSettingsFile(bytes);
+    QString text = decodeSettingsFile(bytes);
+    if (text.contains(QChar(u'\0')))
+        return fail(ErrorCode::Invalid, path, Reason::tr("this is UTF-16 or binary data; save the file as UTF-8"));
+    return text;
 }
 
 /// The registry of a secure local cluster has the users and the CA of its brokers.

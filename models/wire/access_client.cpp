@@ -169,8 +169,13 @@ Result<QList<client::AclRule>> AccessClient::describeAcls(bool withAccountIds, s
     request.operation = static_cast<std::int8_t>(client::AclOperation::Any);
     request.permissionType = static_cast<std::int8_t>(client::AclPermission::Any);
     auto answer = TRY(d->ask<protocol::DescribeAclsResponse>(request, what, timeout));
-    if (answer.errorCode != 0)
-        return std::unexpected(refused(what, answer.errorCode, answer.errorMessage));
+    if (answer.errorCode != 0) {
+        Error error = refused(what, answer.errorCode, answer.errorMessage);
+        if (answer.errorCode == kSecurityDisabled)
+            error.why = Reason::tr("the cluster has no authorizer; set authorizer.class.name on its brokers, or for a "
+                                   "local cluster choose “Turn on ACLs…” on the window's Access page");
+        return std::unexpected(error);
+    }
     QList<client::AclRule> all;
     for (const auto& resource : answer.resources)
         for (const auto& acl : resource.acls)

@@ -49,10 +49,15 @@ private slots:
     }
 
     void anUnusableEncodingIsRefused() {
-        for (const QString& name : {u"Klingon"_s, u"ISO-2022-JP"_s, u"UTF-8//IGNORE"_s, u"Windows 1252"_s})
+        for (const QString& name : {u"Klingon"_s, u"ISO-2022-JP"_s, u"UTF-8//IGNORE"_s, u"Old Klingon"_s})
             QVERIFY2(decoded("a", name).startsWith(u"--encoding: Samsa cannot read"), qPrintable(name));
         for (const char* name : models::kTextEncodings)
             QVERIFY2(models::checkEncoding(QString::fromLatin1(name)).has_value(), name);
+    }
+
+    void anEncodingMayBeWrittenWithASpace() {
+        QCOMPARE(decoded("\x93\xFA", u"Shift JIS"_s), u"日"_s);
+        QCOMPARE(decoded("\x80", u"windows 1252"_s), u"€"_s);
     }
 
     void aPieceMayEndInsideACharacter() {

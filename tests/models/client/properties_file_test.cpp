@@ -236,6 +236,11 @@ private slots:
             QCOMPARE(read->bootstrapServers, u"a:1"_qs);
             QCOMPARE(setting(*read, "sasl.username"), u"Jörg"_qs);
         }
+        QFile unmarked(home.filePath(u"unmarked"_qs));
+        QVERIFY(unmarked.open(QIODevice::WriteOnly) && unmarked.write("a\0=\0b\0", 6) == 6);
+        unmarked.close();
+        const auto refused = readPropertiesFile(unmarked.fileName());
+        QVERIFY(!refused && refused.error().why.contains(u"save the file as UTF-8"));
         QVERIFY(readPropertiesFile(home.filePath(u"none"_qs)).error().code == ErrorCode::NotFound);
     }
 };
