@@ -11,7 +11,9 @@
 #include "ui/widgets/plan_consent.h"
 
 #include <QKeyEvent>
+#include <QLineEdit>
 #include <QProgressBar>
+#include <QTimer>
 
 namespace ui::deadletters {
 
@@ -216,6 +218,11 @@ void ResendView::followButtons() {
     const bool showsPlan = stage != Stage::Running && stage != Stage::Ended;
     const bool isLocked = m_resending->cluster().changes->locked().has_value();
     const bool maySend = stage == Stage::Planned && !isLocked && m_consent->isGiven();
+    if (m_lock->isVisible() && !isLocked) // The dialog that has unlocked gives the focus back only after this.
+        QTimer::singleShot(0, m_consent, [consent = m_consent] {
+            if (auto* name = consent->findChild<QLineEdit*>())
+                name->setFocus(Qt::OtherFocusReason);
+        });
     m_lock->setVisible(showsPlan && isLocked);
     m_consent->setVisible(m_consent->asksAnything());
     m_foot->setVisible(stage == Stage::Running || (showsPlan && isLocked) || m_consent->asksAnything());

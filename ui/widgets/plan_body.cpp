@@ -99,12 +99,11 @@ QGridLayout* linesTable(const QList<PlanLine>& lines, const PlanText& plan, QWid
         auto* label = new PlainLabel(text, parent, face, ink);
         if (plan.isNarrow)
             label->setWordWrap(true);
-        else if (column < After) // A long value must not take the room of the names and the old values.
-            label->setMinimumWidth(std::min(label->sizeHint().width(), kPlanNameWidth));
-        else if (label->sizeHint().width() > theme::scaled(parent, kPlanValueWidthMax)) {
+        else if (column >= After && label->sizeHint().width() > theme::scaled(parent, kPlanValueWidthMax)) {
             label->setWordWrap(true);
             label->setMinimumWidth(theme::scaled(parent, kPlanValueWidthMax) * 2 / 3);
-        }
+        } else if (column != Note) // A long text must not take the room of the other columns.
+            label->setMinimumWidth(std::min(label->sizeHint().width(), kPlanNameWidth));
         grid->addWidget(label, row, column);
     };
     // Something new has no values before, and a column of dashes would say nothing.

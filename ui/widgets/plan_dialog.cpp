@@ -140,6 +140,12 @@ void PlanDialog::setLocked(const QString& reason) {
     m_parts->lockText->setText(reason);
     m_parts->lock->setVisible(!reason.isEmpty());
     m_parts->apply->setEnabled(m_parts->canApply());
+    // The dialog is not open yet when it is first told of the lock.
+    if (auto* unlock = m_parts->lock->findChild<Button*>(); unlock != nullptr && !reason.isEmpty())
+        QTimer::singleShot(0, unlock, [this, unlock] {
+            if (isAncestorOf(window()->focusWidget()))
+                unlock->setFocus(Qt::TabFocusReason);
+        });
     // The dialog that has unlocked the cluster gives the focus back only after this.
     if (auto* name = m_parts->consent->findChild<QLineEdit*>(); name != nullptr && reason.isEmpty())
         QTimer::singleShot(0, name, [name] { name->setFocus(Qt::OtherFocusReason); });

@@ -109,6 +109,7 @@ private slots:
                             &stage.window);
         stage.flow->start(SetCounter{u"a"_s, 1}, false);
         QTRY_VERIFY_WITH_TIMEOUT(stage.shown<PlanDialog>(), kWaitMs);
+        QTRY_VERIFY_WITH_TIMEOUT(stage.window.focusWidget() == stage.button(u"Unlock\u2026"_s), kWaitMs);
         stage.button(u"Details"_s)->click();
         const QString text = stage.text();
         QVERIFY2(text.contains(u"This is a preview") && text.contains(u"The counters are the same."), qPrintable(text));
