@@ -211,6 +211,23 @@ private slots:
         });
     }
 
+    void quittingSaysWhereUnsavedWorkIs() {
+        Rig::attempt([](Rig& rig) {
+            const QString key = openShop(rig);
+            REQUIRE(tests::samsa(u"mask add orders value.n -c shop --yes"_s.split(u' ')).code == 0);
+            UNTIL(rig.services().masks(key)->current().appliesTo(u"orders"_s));
+            rig.main().goInNewTab({key, u"sql"_s, {}, {{u"sql"_s, u"SELECT 'mine'"_s}}});
+            auto* tab = rig.main().currentTab();
+            REQUIRE(tab->visit({key, u"topics"_s, {}, {}}, false));
+            REQUIRE(!rig.main().close() && rig.text().contains(u"To see it, go back in the tab"));
+            press(rig, u"Keep Samsa open"_s);
+            tab->step(-1);
+            QCOMPARE(tab->location().view.value(u"sql"_s), u"SELECT 'mine'"_s);
+            rig.main().closeTab(tab);
+            press(rig, u"Close tab"_s);
+        });
+    }
+
     void anUnsavedQueryOnAMaskedClusterIsNotDroppedUnasked() {
         Rig::attempt([](Rig& rig) {
             const QString key = openShop(rig);

@@ -36,6 +36,15 @@ QString unsavedText(Kind kind) {
                                   : Text::tr("“%1” has a search that is not saved.");
 }
 
+/// Says where a page is that its tab no longer shows.
+QString whereaboutsText(const shell::Page& page, const shell::Tab& tab) {
+    const QString kind = page.location().kind;
+    for (int by = -1; !tab.historyAt(by).kind.isEmpty(); --by)
+        if (tab.historyAt(by).kind == kind)
+            return Text::tr("To see it, go back in the tab “%1”.").arg(tab.label().title);
+    return Text::tr("It was open in the tab that now shows “%1”.").arg(tab.label().title);
+}
+
 } // namespace
 
 Item itemOfPage(const shell::Page& page) {
@@ -222,8 +231,11 @@ QString Shelf::unsavedWorkOf(const shell::Tab& tab) const {
             continue;
         const Item item = itemOfPage(*open.page);
         const QString source = item.settings.value(u"source"_s, tab.cluster());
-        if (m_forgetsContent(tab.cluster()) || m_forgetsContent(source) || item.settings.contains(u"mask"_s))
-            sentences.append(unsavedText(item.kind).arg(open.page->header().title));
+        if (!m_forgetsContent(tab.cluster()) && !m_forgetsContent(source) && !item.settings.contains(u"mask"_s))
+            continue;
+        sentences.append(unsavedText(item.kind).arg(open.page->header().title));
+        if (open.page != tab.page())
+            sentences.append(whereaboutsText(*open.page, tab));
     }
     return sentences.join(u' ');
 }
