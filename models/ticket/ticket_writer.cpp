@@ -249,8 +249,10 @@ private:
     Contents replaced(Contents contents) {
         const auto scalar = [this](const QStringList& names, JsonValue& value) {
             const QString id = names.join(u'.');
+            // visit() renames a person's "name" to decide its role. The user knows it as the message has it.
+            const QString title = QString(id).replace(u".person name"_s, u".name"_s);
             const QString was = QString::fromStdString(value.text);
-            if (const QString now = m_replacer.replaced(id, id, was, m_replacer.roleAt(id)); now != was) {
+            if (const QString now = m_replacer.replaced(id, title, was, m_replacer.roleAt(id)); now != was) {
                 value.kind = JsonValue::Kind::Text;
                 value.text = now.toStdString();
             }

@@ -56,6 +56,14 @@ private slots:
         check(ticketOf(evidence).text, u"[card"_s, u"11:11:45"_s);
     }
 
+    void aFieldIsCalledAsInTheMessage() {
+        Evidence evidence;
+        evidence.messages.append(messageOf("{`name`:`Ada Byron`,`email`:`ada@mail.test`}"));
+        const Ticket ticket = ticketOf(evidence);
+        check(ticket.text, u"Byron"_s, {});
+        QVERIFY(std::ranges::count(ticket.fields, u"value.name"_s, &Field::title) == 1);
+    }
+
     void removesFromValues_data() {
         addColumns();
         addRow(
