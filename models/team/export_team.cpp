@@ -1,5 +1,6 @@
 // `team export`. It writes only what the user has changed since the last sync, so it cannot undo a colleague's work.
 
+#include "models/masking/personal_data.h"
 #include "models/masking/stricter_rules.h"
 #include "models/operations/harm.h"
 #include "models/store/database.h"
@@ -35,6 +36,19 @@ bool protectsLess(const Entry& own, const Entry& shared) {
     return own.key.kind == Kind::Cluster && own.as<SharedConnection>().access < shared.as<SharedConnection>().access;
 }
 
+bool seemsToHoldPersonalData(const saved::Item& item) {
+    QStringList texts = item.settings.values();
+    texts << item.name;
+    for (const auto& edit : item.edits)
+        texts << edit.text << edit.with;
+    for (const auto& message : item.messages) {
+        texts << message.draft.key.text << message.draft.value.text;
+        for (const auto& header : message.draft.headers)
+            texts << header.text;
+    }
+    return std::ranges::any_of(texts, [](const QString& text) { return !masking::personalParts(text).isEmpty(); });
+}
+
 /// Decides what becomes of each entry in the folder.
 class ExportPlanner {
 public:
@@ -55,7 +69,7 @@ public:
 
     ExportTeam decided;
     QList<operations::PlanLine> lines;
-    QList<Key> written, removed, overwritten, weakened, notImported, notOwn;
+    QList<Key> written, removed, overwritten, weakened, personal, notImported, notOwn;
 
 private:
     void decide(const Key& key) {
@@ -104,6 +118,8 @@ private:
             overwritten.append(entry.key);
         if (sides.shared != nullptr && protectsLess(entry, *sides.shared))
             weakened.append(entry.key);
+        if (entry.key.kind == Kind::Saved && seemsToHoldPersonalData(entry.as<saved::Item>()))
+            personal.append(entry.key);
     }
 
     void remove(const Key& key) {
@@ -167,6 +183,10 @@ void describeExport(const ExportPlanner& planner, operations::Plan& plan) {
         plan.harms.append(
             {operations::HarmKind::Leak,
              Text::tr("New colleagues will get a weaker lock or mask for %1.").arg(someTitlesOf(planner.weakened))});
+    if (!planner.personal.isEmpty())
+        plan.harms.append({operations::HarmKind::Leak,
+                           Text::tr("Everyone who can read the folder will see what looks like personal data in %1.")
+                               .arg(someTitlesOf(planner.personal))});
     if (!planner.overwritten.isEmpty()) {
         plan.losses.append(
             Text::tr("The folder's version of these is lost: %1.").arg(someTitlesOf(planner.overwritten)));

@@ -5,6 +5,7 @@
 #include "models/masking/reached_masks.h"
 #include "models/masking/saved_masks.h"
 #include "models/masking/stricter_rules.h"
+#include "models/operations/harm.h"
 #include "models/review/review_log.h"
 #include "models/saved/item_store.h"
 #include "tests/support/operation_rig.h"
@@ -172,6 +173,17 @@ private slots:
         m_bob = std::make_unique<Colleague>(pathOf({}));
     }
     void cleanup() { qunsetenv("SAMSA_HOME"); }
+
+    void personalDataInASavedItemIsALeak() {
+        shareEverything();
+        m_alice->save(u"One order"_s, u"O-4711"_s);
+        QVERIFY(m_alice->planOf("export").value().harms.isEmpty());
+        m_alice->save(u"Complaint"_s, u"ada@mail.test"_s);
+        const auto harms = m_alice->planOf("export").value().harms;
+        QVERIFY(harms.size() == 1 && harms.first().kind == operations::HarmKind::Leak);
+        VERIFY_CONTAINS(harms.first().text, u"Complaint");
+        QVERIFY(!harms.first().text.contains(u"One order"));
+    }
 
     void aColleagueGetsEverythingButTheLogin() {
         shareEverything();
