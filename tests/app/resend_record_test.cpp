@@ -110,8 +110,10 @@ private slots:
 
     void aColleagueSendsOnlyWhatIsOpen() {
         const auto values = addLetters(3);
-        QCOMPARE(sendBack(u"admin"_s, u"--limit 2"_s).code, 0);
+        const auto first = sendBack(u"admin"_s, u"--limit 2"_s);
+        QVERIFY2(first.code == 0 && first.err.contains("will create the topic __samsa_resends"), first.err);
         const auto rest = sendBack(u"admin@laptop"_s);
+        QVERIFY2(!rest.err.contains("will create"), rest.err);
         QVERIFY2(rest.code == 0 && rest.err.contains("2 dead letters are left out because admin already sent"),
                  rest.err);
         const auto none = sendBack(u"admin"_s);

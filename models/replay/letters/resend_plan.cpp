@@ -91,11 +91,12 @@ QList<Finding> planResend(Prepared& prepared, const client::TopicState& topic, R
     QList<Finding> findings;
     if (!creates)
         findings.append({Finding::Level::Warning, localRecordText(creates.error())});
+    else if (*creates)
+        findings.append({Finding::Level::Note,
+                         Text::tr("Samsa will create the topic %1 to record what was sent.").arg(kResendRecordTopic)});
     else
-        findings.append(
-            {Finding::Level::Detail,
-             Text::tr("The topic %1 records which dead letters were sent again. It is created if it is missing.")
-                 .arg(kResendRecordTopic)});
+        findings.append({Finding::Level::Detail,
+                         Text::tr("The topic %1 records which dead letters were sent again.").arg(kResendRecordTopic)});
     if (!creates && !prepared.order.options.includesSent)
         findings += checkHiddenRecord(prepared);
     if (creates && !prepared.transactional)
