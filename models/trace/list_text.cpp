@@ -4,6 +4,7 @@
 #include "models/base/time_zone.h"
 
 #include <QCoreApplication>
+#include <algorithm>
 
 namespace models::trace {
 namespace {
@@ -207,7 +208,14 @@ PlainTable plainTableOf(const ListTrace& list, const QList<qsizetype>& rows) {
     QStringList titles;
     for (const ListGroup& group : list.groups)
         titles.append(groupTitle(list, group));
-    for (const qsizetype index : rows) {
+    // A ticket may have room only for the first rows, so those to which nothing happened come last.
+    QList<qsizetype> ordered = rows;
+    std::ranges::stable_sort(ordered, {}, [&list](qsizetype index) {
+        const ListGroup& group = list.groupOf(list.rows[index]);
+        return std::pair(group.state == GroupState::Plain && group.end == ListGroup::End::Complete,
+                         list.rows[index].group);
+    });
+    for (const qsizetype index : std::as_const(ordered)) {
         const ListRow& row = list.rows[index];
         PlainRow plain{QString::number(index), {{row.id}, {titles[row.group]}}};
         for (qsizetype column = 0; column < row.cells.size(); ++column)

@@ -405,15 +405,8 @@ void TracePage::copyForTicket() {
             ticket::copyForTicket(this, cluster, m_story->story()->evidence);
         return;
     }
-    const auto gather = [traced, rows = chosenOrAllRows()]() mutable {
+    const auto gather = [traced, rows = chosenOrAllRows()] {
         const auto& list = traced->list;
-        // A ticket may have room only for the first rows, so those to which nothing happened come last.
-        std::ranges::stable_sort(rows, {}, [&list](qsizetype row) {
-            using Group = models::trace::ListGroup;
-            const Group& group = list.groupOf(list.rows[row]);
-            return std::pair(group.state == Group::State::Plain && group.end == Group::End::Complete,
-                             list.rows[row].group);
-        });
         models::ticket::Evidence evidence{.sentences =
                                               QStringList{models::trace::listHeadline(list)} + scopeOf(traced->order),
                                           .table = models::trace::plainTableOf(list, rows)};

@@ -114,6 +114,17 @@ private slots:
         QCOMPARE(cells(9), u"not found|–|–|–|–"_s);
     }
 
+    void aTicketThatIsCutKeepsTheEventfulRows() {
+        resend(6, 100);
+        add(u"payments"_s, 6, 3'700);
+        add(u"deliveries"_s, 6, 3'740);
+        trace();
+        QStringList ids;
+        for (const auto& row : plainTableOf(m_list, {0, 1, 5, 6, 9}).rows)
+            ids.append(row.cells.first().text);
+        QCOMPARE(ids.mid(3), (QStringList{u"O-0"_s, u"O-1"_s}));
+    }
+
     void aFailedRowGoesAsItsLetterAndTheOthersFromTheSameTopic() {
         trace();
         QCOMPARE(rowsToResend(m_list), (QList<qsizetype>{5, 6}));

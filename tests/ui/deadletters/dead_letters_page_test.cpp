@@ -232,6 +232,8 @@ private slots:
         QCOMPARE(headline({.read = 3, .unknown = 1}), u"The outcome of 1 message is unknown."_s);
         QCOMPARE(headline({.waiting = 2, .read = 3}), u"2 messages are waiting to be read."_s);
         QCOMPARE(headline({.open = 2, .waiting = 9}, false), u"At least 2 messages failed."_s);
+        QCOMPARE(headline({.read = 8, .failedAgain = 5}),
+                 u"5 messages failed. These were sent again and failed again."_s);
     }
 
     void listsByCauseAndInspects() {
