@@ -1106,8 +1106,8 @@
     <translation>Neuester Zeitstempel</translation></message>
   <message><source>Not every partition's newest message is known.</source>
     <translation>Die neueste Nachricht ist nicht für jede Partition bekannt.</translation></message>
-  <message><source>Retention</source>
-    <translation>Retention</translation></message>
+  <message><source>Retention by age</source>
+    <translation>Retention nach Alter</translation></message>
   <message><source>no time limit</source>
     <translation>unbefristet</translation></message>
 </context>
@@ -1984,8 +1984,8 @@
     <translation>Kennt die Sicherungen, die auf diesem Computer erstellt wurden.</translation></message>
   <message><source>It replaces the unfinished cluster of an earlier attempt.</source>
     <translation>Er ersetzt den unfertigen Cluster eines früheren Versuchs.</translation></message>
-  <message><source>It takes about %1 before compression.</source>
-    <translation>Der Platzbedarf beträgt vor der Komprimierung etwa %1.</translation></message>
+  <message><source>It takes about %1.</source>
+    <translation>Der Platzbedarf beträgt etwa %1.</translation></message>
   <message><source>Its manifest is damaged.</source>
     <translation>Sein Manifest ist beschädigt.</translation></message>
   <message><source>Its min.insync.replicas is %1, so writes need all of them.</source>
@@ -2032,10 +2032,10 @@
     <translation>Nachrichten ab</translation></message>
   <message><source>Messages keep their partitions, order and timestamps, and groups continue at the same message. If it is interrupted, run it again: no message is stored twice.</source>
     <translation>Die Nachrichten behalten Partition, Reihenfolge und Zeitstempel, und Gruppen lesen bei derselben Nachricht weiter. Starten Sie den Vorgang nach einer Unterbrechung erneut: Keine Nachricht wird doppelt gespeichert.</translation></message>
-  <message numerus="yes"><source>Messages of %n topic(s) will be deleted.</source>
-    <translation><numerusform>Nachrichten von %n Topic werden gelöscht.</numerusform><numerusform>Nachrichten von %n Topics werden gelöscht.</numerusform></translation></message>
   <message><source>Messages up to</source>
     <translation>Nachrichten bis</translation></message>
+  <message><source>Messages will be deleted.</source>
+    <translation>Nachrichten werden gelöscht.</translation></message>
   <message><source>Name the topics instead of a pattern.</source>
     <translation>Geben Sie die Namen der Topics statt eines Musters an.</translation></message>
   <message><source>New names</source>
@@ -2064,8 +2064,8 @@
     <translation>Nichts ist beschädigt.</translation></message>
   <message><source>Nothing is written to %1. To run your consumer again, rewind %2 to the snapshot “%3”.</source>
     <translation>In %1 wird nichts geschrieben. Um Ihren Consumer erneut auszuführen, spulen Sie %2 zum Snapshot „%3“ zurück.</translation></message>
-  <message><source>Nothing on the cluster changes. Pruning removes old points.</source>
-    <translation>Im Cluster ändert sich nichts. Alte Sicherungspunkte lassen sich durch Bereinigen entfernen.</translation></message>
+  <message><source>Nothing on the cluster changes.</source>
+    <translation>Im Cluster ändert sich nichts.</translation></message>
   <message><source>Older messages of %1 may be only in these points.</source>
     <translation>Ältere Nachrichten von %1 sind möglicherweise nur in diesen Sicherungspunkten enthalten.</translation></message>
   <message><source>Older than</source>
@@ -2182,8 +2182,8 @@
     <translation>Die Originale maskierter Topics sichern. Das Audit-Log hält das fest.</translation></message>
   <message><source>Saves committed messages with their settings, schemas, groups and ACLs. Running it again adds only what is new. It also works on a locked cluster.</source>
     <translation>Sichert committete Nachrichten mit ihren Einstellungen, Schemas, Gruppen und ACLs. Ein erneuter Lauf ergänzt nur das Neue. Funktioniert auch bei einem gesperrten Cluster.</translation></message>
-  <message><source>Saves their settings, schemas, groups and ACLs too. The cluster is only read.</source>
-    <translation>Sichert auch ihre Einstellungen, Schemas, Gruppen und ACLs. Der Cluster wird nur gelesen.</translation></message>
+  <message><source>Saves their settings, schemas, groups and ACLs too.</source>
+    <translation>Sichert auch ihre Einstellungen, Schemas, Gruppen und ACLs.</translation></message>
   <message><source>Schemas</source>
     <translation>Schemas</translation></message>
   <message><source>Settings</source>
@@ -2250,8 +2250,6 @@
     <translation>Der Cluster erhält die Originale von %1, was der Verlauf festhält.</translation></message>
   <message><source>The cluster has the saved offsets, groups and schema IDs, and takes %1.</source>
     <translation>Der Cluster hat die gesicherten Offsets, Gruppen und Schema-IDs und belegt %1.</translation></message>
-  <message><source>The cluster is only read.</source>
-    <translation>Der Cluster wird nur gelesen.</translation></message>
   <message><source>The cluster refuses %1=-1 for %2, so retention may delete the restored messages.</source>
     <translation>Der Cluster lehnt %1=-1 für %2 ab, daher kann die Retention die wiederhergestellten Nachrichten löschen.</translation></message>
   <message><source>The copy has expired or was deleted, so no message comes back.</source>
@@ -3208,8 +3206,6 @@
     <translation><numerusform>%1, %n Broker</numerusform><numerusform>%1, %n Broker</numerusform></translation></message>
   <message numerus="yes"><source>%Ln finding(s)</source>
     <translation><numerusform>%Ln Befund</numerusform><numerusform>%Ln Befunde</numerusform></translation></message>
-  <message><source>, </source>
-    <translation>, </translation></message>
   <message><source>All clusters are fine.</source>
     <translation>Alle Cluster sind in Ordnung.</translation></message>
   <message><source>All known problems are muted.</source>
@@ -3258,6 +3254,8 @@
     <translation>Samsa kann keine sichere Verbindung zu ihm herstellen.</translation></message>
   <message><source>Samsa is connecting to it.</source>
     <translation>Samsa verbindet sich mit ihm.</translation></message>
+  <message><source>Stalled group</source>
+    <translation>Stockende Gruppe</translation></message>
   <message><source>Start</source>
     <translation>Starten</translation></message>
   <message><source>Still checking for problems…</source>
@@ -3779,8 +3777,8 @@
     <translation>%1 Werte</translation></message>
   <message><source>%1, from message %2</source>
     <translation>%1, ab Nachricht %2</translation></message>
-  <message><source>%1. To send binary data, use samsa topic send --value-file</source>
-    <translation>%1. Binärdaten senden Sie mit samsa topic send --value-file</translation></message>
+  <message><source>%1. To send binary data, use samsa topic send</source>
+    <translation>%1. Binärdaten senden Sie mit samsa topic send</translation></message>
   <message><source>%1. To send its bytes as they are, choose the format Base64 first</source>
     <translation>%1. Um die Bytes unverändert zu senden, wählen Sie zuerst das Format Base64</translation></message>
   <message><source>--%1 %2 cannot be combined with the options of a schema</source>
@@ -6364,6 +6362,8 @@
     <translation>Bleibt das so, kann Samsa es in etwa %1 sagen.</translation></message>
   <message><source>In %1, the committed offset is before the oldest remaining message.</source>
     <translation>In %1 liegt der committete Offset vor der ältesten noch vorhandenen Nachricht.</translation></message>
+  <message><source>In %1, the group's offsets were moved forward by %2, most recently at %3.</source>
+    <translation>In %1 wurden die Offsets der Gruppe um %2 vorgerückt, zuletzt um %3.</translation></message>
   <message numerus="yes"><source>In that time a member has left at least %Ln time(s). The last one seen was %1 on %2, at %3.</source>
     <translation><numerusform>In dieser Zeit hat mindestens einmal ein Mitglied die Gruppe verlassen. Zuletzt gesehen wurde %1 auf %2 um %3.</numerusform><numerusform>In dieser Zeit hat mindestens %Ln-mal ein Mitglied die Gruppe verlassen. Zuletzt gesehen wurde %1 auf %2 um %3.</numerusform></translation></message>
   <message numerus="yes"><source>In the last %1, %Ln member(s) left soon after joining, about one every %2: %3.</source>
@@ -6424,8 +6424,6 @@
     <translation>Ihre Offsets rücken etwa alle %1 vor, zuletzt um %2.</translation></message>
   <message><source>Its offsets expired, or its topics were deleted.</source>
     <translation>Ihre Offsets sind abgelaufen, oder ihre Topics wurden gelöscht.</translation></message>
-  <message><source>Its offsets were moved forward by %1, most recently at %2.</source>
-    <translation>Ihre Offsets wurden um %1 vorgerückt, zuletzt um %2.</translation></message>
   <message><source>Its offsets were reset at %1.</source>
     <translation>Ihre Offsets wurden um %1 zurückgesetzt.</translation></message>
   <message><source>Its partition of __consumer_offsets has had fewer replicas in sync than min.insync.replicas for at least %1.</source>
@@ -9169,12 +9167,16 @@
   <name>FindAnything</name>
   <message><source>Group</source>
     <translation>Gruppe</translation></message>
+  <message><source>Open Trace, and paste this long list there</source>
+    <translation>Die Verfolgung öffnen und diese lange Liste dort einfügen</translation></message>
   <message><source>Topic</source>
     <translation>Topic</translation></message>
   <message><source>Trace</source>
     <translation>Verfolgung</translation></message>
   <message><source>Trace the ID %1 through all topics</source>
     <translation>Die ID %1 durch alle Topics verfolgen</translation></message>
+  <message><source>Trace these %1 IDs through all topics</source>
+    <translation>Diese %1 IDs durch alle Topics verfolgen</translation></message>
 </context>
 <context>
   <name>Flow</name>
@@ -9340,10 +9342,10 @@
     <translation>Keine Transaktions-ID</translation></message>
   <message><source>Nodes</source>
     <translation>Knoten</translation></message>
+  <message><source>Not identified yet</source>
+    <translation>Noch nicht erkannt</translation></message>
   <message><source>Not responding</source>
     <translation>Antwortet nicht</translation></message>
-  <message><source>Not seen writing</source>
-    <translation>Nicht beim Schreiben gesehen</translation></message>
   <message><source>One look cannot tell how fast a group reads, or whether it is falling behind. The window and samsa watch can.</source>
     <translation>Ein einzelner Blick zeigt nicht, wie schnell eine Gruppe liest oder ob sie zurückfällt. Das Fenster und samsa watch können das.</translation></message>
   <message><source>Parts of the flow may be missing or out of date, because %1.</source>
@@ -11062,8 +11064,6 @@
     <translation>Größe</translation></message>
   <message><source>Snapshots</source>
     <translation>Snapshots</translation></message>
-  <message><source>Some records are no longer in the log, so the counts may be too low.</source>
-    <translation>Einige Records sind nicht mehr im Log, daher können die Zahlen zu niedrig sein.</translation></message>
   <message><source>Start a new cluster from a snapshot</source>
     <translation>Neuen Cluster aus einem Snapshot starten</translation></message>
   <message><source>Started chaos</source>
@@ -11126,8 +11126,6 @@
     <translation>Der Cluster behandelt seine Daten, als wären sie um %1 älter.</translation></message>
   <message><source>The controller added %1</source>
     <translation>Der Controller fügte %1 hinzu</translation></message>
-  <message><source>The controller records each change of brokers, topics and settings here.</source>
-    <translation>Der Controller hält hier jede Änderung an Brokern, Topics und Einstellungen fest.</translation></message>
   <message><source>The controller updated %1</source>
     <translation>Der Controller aktualisierte %1</translation></message>
   <message numerus="yes"><source>The controller wrote %Ln no-op record(s), which change nothing</source>
@@ -11278,6 +11276,8 @@
     <translation>Seed %1</translation></message>
   <message><source>snapshot %1</source>
     <translation>Snapshot %1</translation></message>
+  <message><source>some records are no longer in the log</source>
+    <translation>einige Records sind nicht mehr im Log</translation></message>
   <message><source>step %1</source>
     <translation>Schritt %1</translation></message>
   <message><source>the clients of %1 could not be checked</source>
@@ -14042,8 +14042,6 @@
     <translation>Ordner oder Bucket</translation></message>
   <message><source>For Amazon S3, enter s3://BUCKET/PREFIX. For other providers, add ?endpoint=URL.</source>
     <translation>Geben Sie für Amazon S3 s3://BUCKET/PREFIX ein. Hängen Sie für andere Anbieter ?endpoint=URL an.</translation></message>
-  <message><source>It encrypts the backup. If you lose it, the backup is lost too.</source>
-    <translation>Sie verschlüsselt die Sicherung. Geht sie verloren, ist auch die Sicherung verloren.</translation></message>
   <message><source>Masked topics</source>
     <translation>Maskierte Topics</translation></message>
   <message><source>Not chosen</source>
@@ -14074,6 +14072,8 @@
     <translation>Die erste Sicherung braucht einen leeren Ordner. Spätere fügen nur Neues hinzu.</translation></message>
   <message><source>Topics</source>
     <translation>Topics</translation></message>
+  <message><source>Without the passphrase, the backup cannot be restored.</source>
+    <translation>Ohne die Passphrase lässt sich die Sicherung nicht wiederherstellen.</translation></message>
 </context>
 <context>
   <name>PollThread</name>
@@ -14119,6 +14119,8 @@
     <translation>%1 Connectors sind fehlgeschlagen oder haben fehlgeschlagene Tasks, darunter %2.</translation></message>
   <message><source>%1 dead-letter topics hold messages, and %2 has had the most.</source>
     <translation>%1 Dead-Letter-Topics enthalten Nachrichten, und %2 hat die meisten.</translation></message>
+  <message><source>%1 degraded</source>
+    <translation>%1 beeinträchtigt</translation></message>
   <message><source>%1 down</source>
     <translation>%1 ausgefallen</translation></message>
   <message><source>%1 failed</source>
@@ -14137,10 +14139,10 @@
     <translation><numerusform>%1 Nachricht aus %2 ist in %3 fehlgeschlagen.</numerusform><numerusform>%1 Nachrichten aus %2 sind in %3 fehlgeschlagen.</numerusform></translation></message>
   <message><source>%1 nearly full</source>
     <translation>%1 fast voll</translation></message>
+  <message><source>%1 offline</source>
+    <translation>%1 offline</translation></message>
   <message><source>%1 over limit</source>
     <translation>%1 über Grenzwert</translation></message>
-  <message numerus="yes"><source>%1 partition(s)</source>
-    <translation><numerusform>%1 Partition</numerusform><numerusform>%1 Partitionen</numerusform></translation></message>
   <message><source>%1 rebalancing</source>
     <translation>%1 Rebalancing</translation></message>
   <message><source>%1 silent</source>
@@ -15692,8 +15694,8 @@
     <translation>%1 (%2 Nachrichten)</translation></message>
   <message><source>%1 (%2), every line checked</source>
     <translation>%1 (%2), jede Zeile geprüft</translation></message>
-  <message><source>%1 (about %2)</source>
-    <translation>%1 (etwa %2)</translation></message>
+  <message><source>%1 (about %2 uncompressed)</source>
+    <translation>%1 (unkomprimiert etwa %2)</translation></message>
   <message><source>%1 (missing, because its rule removes it)</source>
     <translation>%1 (fehlt, weil seine Regel es entfernt)</translation></message>
   <message><source>%1 (size unknown)</source>
@@ -16052,8 +16054,8 @@
     <translation>Sie ist länger als %1.</translation></message>
   <message><source>It is not JSON (%1).</source>
     <translation>Es ist kein JSON (%1).</translation></message>
-  <message><source>It is not UTF-8 text. Choose the file's encoding (--encoding), or save the file as UTF-8.</source>
-    <translation>Das ist kein UTF-8-Text. Wählen Sie die Kodierung der Datei (--encoding), oder speichern Sie die Datei als UTF-8.</translation></message>
+  <message><source>It is not UTF-8 text. Save the file as UTF-8, or import it with its encoding (--encoding).</source>
+    <translation>Das ist kein UTF-8-Text. Speichern Sie die Datei als UTF-8, oder importieren Sie sie mit ihrer Kodierung (--encoding).</translation></message>
   <message><source>It is not a JSON object in UTF-8.</source>
     <translation>Es ist kein JSON-Objekt in UTF-8.</translation></message>
   <message><source>It is not valid JSON.</source>
@@ -16268,6 +16270,8 @@
     <translation>Samsa kennt keine Schema Registry und würde daher reinen Text senden, an dem die Consumer des Topics scheitern können. Geben Sie die Registry an (--registry).</translation></message>
   <message><source>Samsa sends in transactions, so consumers with isolation.level=read_committed get each message once, even if Samsa is killed. After an interruption, other consumers may get some twice.</source>
     <translation>Samsa sendet in Transaktionen. Consumer mit isolation.level=read_committed erhalten daher jede Nachricht einmal, auch wenn Samsa hart beendet wird. Nach einer Unterbrechung können andere Consumer manche doppelt erhalten.</translation></message>
+  <message><source>Samsa will create the topic %1 to record what was sent.</source>
+    <translation>Samsa erstellt das Topic %1, um festzuhalten, was gesendet wurde.</translation></message>
   <message><source>Save the messages again as JSON with “Include raw data”.</source>
     <translation>Speichern Sie die Nachrichten erneut als JSON mit „Include raw data“.</translation></message>
   <message><source>Schema ID %1 (%2) has a different definition in the target's registry than in the source's. IDs are sent unchanged, so its consumers may misread these messages.</source>
@@ -16520,8 +16524,8 @@
     <translation>Der Zeitraum zählt ab %1 zurück, dem Beginn des Sendens, und nicht ab jetzt.</translation></message>
   <message><source>The topic %1 does not exist on the target. Check its name, or have it created (--create-topics).</source>
     <translation>Das Topic %1 existiert auf dem Ziel nicht. Prüfen Sie den Namen, oder lassen Sie es erstellen (--create-topics).</translation></message>
-  <message><source>The topic %1 records which dead letters were sent again. It is created if it is missing.</source>
-    <translation>Das Topic %1 hält fest, welche Dead Letters erneut gesendet wurden. Es wird erstellt, falls es fehlt.</translation></message>
+  <message><source>The topic %1 records which dead letters were sent again.</source>
+    <translation>Das Topic %1 hält fest, welche Dead Letters erneut gesendet wurden.</translation></message>
   <message><source>The topic accepts messages of at most %1 (max.message.bytes), the source up to %2: sending stops at the first one that is larger.</source>
     <translation>Das Topic nimmt Nachrichten von höchstens %1 an (max.message.bytes), die Quelle bis zu %2: Das Senden endet bei der ersten größeren.</translation></message>
   <message><source>The topic to write to. On another cluster, the default is the same name.</source>
@@ -18197,6 +18201,8 @@
     <translation>Gehe zu</translation></message>
   <message><source>It is stored unencrypted on this computer.</source>
     <translation>Der Eintrag wird unverschlüsselt auf diesem Computer gespeichert.</translation></message>
+  <message><source>It was open in the tab that now shows “%1”.</source>
+    <translation>Die Seite war in dem Tab geöffnet, der jetzt „%1“ zeigt.</translation></message>
   <message><source>Keep this in the cluster's Saved list</source>
     <translation>In der Liste „Gespeichert“ des Clusters ablegen</translation></message>
   <message><source>Message %1 of “%2”</source>
@@ -18207,6 +18213,8 @@
     <translation>Name</translation></message>
   <message><source>Name of the value</source>
     <translation>Name des Werts</translation></message>
+  <message><source>No saved item matches.</source>
+    <translation>Kein gespeicherter Eintrag passt.</translation></message>
   <message><source>Nothing</source>
     <translation>Nichts</translation></message>
   <message><source>Nothing is saved yet. Press %1 in a search, a trace, a query, a repair or a draft.</source>
@@ -18257,6 +18265,8 @@
     <translation>Die Änderungen werden gespeichert. Die Nachrichten wählen Sie jedes Mal aus.</translation></message>
   <message><source>The end of “%1”</source>
     <translation>Ende von „%1“</translation></message>
+  <message><source>To see it, go back in the tab “%1”.</source>
+    <translation>Um die Seite zu sehen, gehen Sie im Tab „%1“ zurück.</translation></message>
   <message><source>Undo</source>
     <translation>Rückgängig</translation></message>
   <message><source>Write a query first.</source>
@@ -20003,6 +20013,8 @@
     <translation>%1 erhält die Nachrichten aus %2.</translation></message>
   <message><source>%1 will get the settings of %2 from %3, and data will be lost.</source>
     <translation>%1 erhält die Einstellungen von %2 aus %3, und dabei gehen Daten verloren.</translation></message>
+  <message><source>%1, line %2: %3</source>
+    <translation>%1, Zeile %2: %3</translation></message>
   <message><source>%1, version %2</source>
     <translation>%1, Version %2</translation></message>
   <message numerus="yes"><source>%Ln created</source>
@@ -20245,6 +20257,8 @@
     <translation><numerusform>Der Cluster hat nur %n laufenden Broker.</numerusform><numerusform>Der Cluster hat nur %n laufende Broker.</numerusform></translation></message>
   <message><source>The cluster is not secure, so it gets no users.</source>
     <translation>Der Cluster ist nicht gesichert und erhält daher keine Benutzer.</translation></message>
+  <message><source>The cluster was started with %1: %2, so the file's %3 is not used.</source>
+    <translation>Der Cluster wurde mit %1: %2 gestartet, daher wird der Wert %3 aus der Datei nicht verwendet.</translation></message>
   <message><source>The cluster was started with %1: %2. To get the file's %3, delete the cluster first.</source>
     <translation>Der Cluster wurde mit %1: %2 gestartet. Um den Wert %3 aus der Datei zu erhalten, löschen Sie zuerst den Cluster.</translation></message>
   <message><source>The cluster will get what the file declares, and data will be lost: %1.</source>
@@ -20852,6 +20866,8 @@
     <translation>Bearbeiten Sie danach die Verbindung %1 und geben Sie eigene Werte für %2 ein (samsa connection edit %3 --user NAME --password-file -).</translation></message>
   <message><source>Edit the connection %1 in the window afterwards, and enter your own %2.</source>
     <translation>Bearbeiten Sie danach die Verbindung %1 im Fenster und geben Sie eigene Werte für %2 ein.</translation></message>
+  <message><source>Everyone who can read the folder will see what looks like personal data in %1.</source>
+    <translation>Alle, die den Ordner lesen können, sehen in %1 Angaben, die wie personenbezogene Daten aussehen.</translation></message>
   <message><source>Export</source>
     <translation>Exportieren</translation></message>
   <message><source>Export to a team's folder</source>
@@ -22007,6 +22023,8 @@
     <translation>Zum Rückgängigmachen löschen Sie das Topic.</translation></message>
   <message><source>Tombstones are removed sooner. A slow consumer that starts from the beginning may miss that a key was deleted.</source>
     <translation>Tombstones werden früher entfernt. Ein langsamer Consumer, der am Anfang beginnt, verpasst möglicherweise, dass ein Key gelöscht wurde.</translation></message>
+  <message><source>Too few replicas are in sync now, so producers with acks=all will fail at once.</source>
+    <translation>Derzeit sind zu wenige Replikate synchron, daher schlagen Producer mit acks=all sofort fehl.</translation></message>
   <message><source>Topics</source>
     <translation>Topics</translation></message>
   <message><source>Turning off tiered storage permanently deletes the messages that are only in remote storage. They were not counted.</source>
@@ -22210,6 +22228,8 @@
 </context>
 <context>
   <name>Trace</name>
+  <message><source>This login sees no topics to search.</source>
+    <translation>Diese Anmeldung sieht keine Topics, die sich durchsuchen ließen.</translation></message>
   <message><source>it has a line break</source>
     <translation>die ID enthält einen Zeilenumbruch</translation></message>
   <message><source>it is empty</source>
@@ -23334,8 +23354,6 @@
     <translation>Dies ist ein Produktionscluster</translation></message>
   <message><source>Try the sample</source>
     <translation>Beispiel ausprobieren</translation></message>
-  <message><source>Welcome to Samsa</source>
-    <translation>Willkommen bei Samsa</translation></message>
 </context>
 <context>
   <name>app::desktop::Window</name>
@@ -24230,6 +24248,8 @@
     <translation>nur librdkafka unterstützt %1</translation></message>
   <message><source>only librdkafka supports the setting %1</source>
     <translation>nur librdkafka unterstützt die Einstellung %1</translation></message>
+  <message><source>only the application can decrypt this value; write the value itself</source>
+    <translation>nur die Anwendung kann diesen Wert entschlüsseln; geben Sie den Wert im Klartext an</translation></message>
   <message><source>only the application can read its classpath; write the path of the file</source>
     <translation>nur die Anwendung kann ihren Classpath lesen; geben Sie den Pfad der Datei an</translation></message>
   <message><source>open %1: %2</source>
@@ -24386,6 +24406,8 @@
     <translation>der Cluster „%1“ läuft mit Apache Kafka: Erhöhen Sie seine Feature-Level mit Kafkas eigenem „bin/kafka-features.sh --bootstrap-server %2 upgrade“</translation></message>
   <message><source>the cluster already has the maximum of %1 brokers</source>
     <translation>der Cluster hat bereits die Höchstzahl von %1 Brokern</translation></message>
+  <message><source>the cluster has no authorizer; set authorizer.class.name on its brokers, or for a local cluster choose “Turn on ACLs…” on the window's Access page</source>
+    <translation>der Cluster hat keinen Authorizer; setzen Sie authorizer.class.name auf seinen Brokern, oder wählen Sie bei einem lokalen Cluster im Fenster auf der Seite „Zugriff“ „ACLs einschalten…“</translation></message>
   <message><source>the cluster is shutting down; try again once it has stopped</source>
     <translation>der Cluster fährt herunter; versuchen Sie es erneut, sobald er gestoppt ist</translation></message>
   <message><source>the cluster was locked meanwhile</source>
@@ -24576,6 +24598,8 @@
     <translation>diese Datei ist zu groß für einen Tresor</translation></message>
   <message><source>this file with the login cannot be read</source>
     <translation>diese Datei mit der Anmeldung kann nicht gelesen werden</translation></message>
+  <message><source>this is UTF-16 or binary data; save the file as UTF-8</source>
+    <translation>das sind UTF-16- oder Binärdaten; speichern Sie die Datei als UTF-8</translation></message>
   <message><source>this is not a PKCS#12 key store; convert a Java key store with: keytool -importkeystore -deststoretype PKCS12</source>
     <translation>das ist kein PKCS#12-Keystore; einen Java-Keystore konvertieren Sie mit: keytool -importkeystore -deststoretype PKCS12</translation></message>
   <message><source>this is not a PKCS#12 store: %1</source>
@@ -24864,6 +24888,10 @@
     <translation>niemand</translation></message>
   <message><source>not a member</source>
     <translation>kein Mitglied</translation></message>
+  <message><source>not being read</source>
+    <translation>wird nicht gelesen</translation></message>
+  <message><source>nothing to read</source>
+    <translation>nichts zu lesen</translation></message>
   <message><source>nothing yet</source>
     <translation>noch nichts</translation></message>
   <message><source>shared</source>
@@ -25051,6 +25079,8 @@
     <translation>Wert</translation></message>
   <message><source>What it does</source>
     <translation>Wirkung</translation></message>
+  <message><source>depends on the broker</source>
+    <translation>je nach Broker</translation></message>
   <message><source>the default</source>
     <translation>Standard</translation></message>
 </context>
@@ -25280,8 +25310,6 @@
     <translation>Diese ACL gilt nicht für ein Topic oder eine Gruppe</translation></message>
   <message><source>from %1</source>
     <translation>von %1</translation></message>
-  <message><source>no authorizer</source>
-    <translation>kein Authorizer</translation></message>
   <message><source>the broker settings</source>
     <translation>Broker-Einstellungen</translation></message>
 </context>
@@ -25301,8 +25329,8 @@
     <translation>Abbrechen</translation></message>
   <message><source>Checking…</source>
     <translation>Wird geprüft…</translation></message>
-  <message><source>Choose a user and a topic to see what is missing. A new name creates a user.</source>
-    <translation>Wählen Sie einen Benutzer und ein Topic, um zu sehen, was fehlt. Ein neuer Name erstellt einen Benutzer.</translation></message>
+  <message><source>Choose a user and a topic to see which ACLs are missing. A new name creates a user.</source>
+    <translation>Wählen Sie einen Benutzer und ein Topic, um zu sehen, welche ACLs fehlen. Ein neuer Name erstellt einen Benutzer.</translation></message>
   <message><source>Create login and give access</source>
     <translation>Anmeldung erstellen und Zugriff geben</translation></message>
   <message><source>Give access</source>
@@ -25969,8 +25997,12 @@
     <translation>Maskierungsregeln zu %1 hinzugefügt</translation></message>
   <message><source>Added partitions to %1</source>
     <translation>Partitionen zu %1 hinzugefügt</translation></message>
+  <message><source>Backed up to %1</source>
+    <translation>In %1 gesichert</translation></message>
   <message><source>Changed ACLs: %1</source>
     <translation>ACLs geändert: %1</translation></message>
+  <message><source>Changed alert rules: %1</source>
+    <translation>Alarmregeln geändert: %1</translation></message>
   <message><source>Changed the offsets of connector %1</source>
     <translation>Offsets des Connectors %1 geändert</translation></message>
   <message><source>Changed the quota of %1</source>
@@ -26570,12 +26602,8 @@
     <translation>Weiter beobachten, wenn dieses Fenster geschlossen ist</translation></message>
   <message><source>No cluster has alert rules.</source>
     <translation>Kein Cluster hat Alarmregeln.</translation></message>
-  <message><source>Samsa asks whether to keep watching when you close this window.</source>
-    <translation>Samsa fragt beim Schließen dieses Fensters, ob es weiter beobachten soll.</translation></message>
-  <message><source>Samsa keeps watching when this window is closed.</source>
-    <translation>Samsa beobachtet weiter, wenn dieses Fenster geschlossen ist.</translation></message>
-  <message><source>Samsa stops watching when this window is closed.</source>
-    <translation>Samsa beobachtet nicht mehr, wenn dieses Fenster geschlossen ist.</translation></message>
+  <message><source>Samsa will ask when you close it.</source>
+    <translation>Samsa fragt beim Schließen nach.</translation></message>
   <message><source>no rules</source>
     <translation>keine Regeln</translation></message>
 </context>
@@ -27121,8 +27149,8 @@
 </context>
 <context>
   <name>ui::connect::ConfigForm</name>
-  <message><source>Enter this value again. Drafts keep no secrets.</source>
-    <translation>Geben Sie diesen Wert erneut ein. Entwürfe speichern keine Secrets.</translation></message>
+  <message><source>Enter this value again. Secrets are not saved in drafts.</source>
+    <translation>Geben Sie diesen Wert erneut ein. Secrets werden in Entwürfen nicht gespeichert.</translation></message>
   <message><source>No setting matches.</source>
     <translation>Keine Einstellung passt.</translation></message>
   <message><source>Not known to this plugin</source>
@@ -27266,8 +27294,8 @@
     <translation>Connect</translation></message>
   <message><source>Connect %1</source>
     <translation>Connect %1</translation></message>
-  <message><source>≥ %1 failed</source>
-    <translation>≥ %1 fehlerhaft</translation></message>
+  <message><source>a Connect cluster has not answered</source>
+    <translation>ein Connect-Cluster hat nicht geantwortet</translation></message>
 </context>
 <context>
   <name>ui::connect::ConnectorsPage</name>
@@ -27503,8 +27531,6 @@
     <translation>Nachrichten, die die Ursache sein können</translation></message>
   <message><source>No lag has been measured yet</source>
     <translation>Es wurde noch kein Lag gemessen</translation></message>
-  <message><source>No worker runs it or one of its tasks. If this outlasts a rebalance, a worker may have left.</source>
-    <translation>Der Connector oder einer seiner Tasks läuft auf keinem Worker. Dauert das länger als ein Rebalancing, ist möglicherweise ein Worker ausgeschieden.</translation></message>
   <message><source>Plugin</source>
     <translation>Plugin</translation></message>
   <message><source>Restart task %1</source>
@@ -27529,6 +27555,8 @@
     <translation>Task %1</translation></message>
   <message><source>Tasks</source>
     <translation>Tasks</translation></message>
+  <message><source>The connector or one of its tasks has no worker. If this continues, a worker may have left.</source>
+    <translation>Der Connector oder einer seiner Tasks hat keinen Worker. Bleibt das so, ist möglicherweise ein Worker ausgeschieden.</translation></message>
   <message><source>The failure could not be examined: %1</source>
     <translation>Der Fehler konnte nicht untersucht werden: %1</translation></message>
   <message numerus="yes"><source>The sink has not committed %n message(s) before this one. A skip would pass over them too, and they may not have been delivered.</source>
@@ -27629,8 +27657,6 @@
     <translation>Passwörter werden im Tresor gespeichert.</translation></message>
   <message><source>Paste</source>
     <translation>Einfügen</translation></message>
-  <message><source>Paste what you have, or fill in the form.</source>
-    <translation>Fügen Sie ein, was Sie haben, oder füllen Sie das Formular aus.</translation></message>
   <message><source>Remove…</source>
     <translation>Entfernen…</translation></message>
   <message><source>Samsa has filled in the form. Paste again to replace it.</source>
@@ -28163,8 +28189,6 @@
     <translation>Tresor erstellen</translation></message>
   <message><source>Creating…</source>
     <translation>Wird erstellt…</translation></message>
-  <message><source>It encrypts your saved passwords and keys. If you forget it, you must enter them again.</source>
-    <translation>Das Master-Passwort verschlüsselt Ihre gespeicherten Passwörter und Schlüssel. Wenn Sie es vergessen, müssen Sie alle erneut eingeben.</translation></message>
   <message><source>Master password</source>
     <translation>Master-Passwort</translation></message>
   <message><source>New password</source>
@@ -28173,6 +28197,8 @@
     <translation>Ältere Kopien der Tresordatei lassen sich weiterhin mit dem alten Passwort öffnen.</translation></message>
   <message><source>Repeat</source>
     <translation>Wiederholen</translation></message>
+  <message><source>The master password encrypts your saved secrets. If you forget it, you must enter them again.</source>
+    <translation>Das Master-Passwort verschlüsselt Ihre gespeicherten Secrets. Wenn Sie es vergessen, müssen Sie alle erneut eingeben.</translation></message>
   <message><source>The master password is not stored.</source>
     <translation>Das Master-Passwort wird nicht gespeichert.</translation></message>
   <message><source>The passwords do not match.</source>
@@ -28229,8 +28255,6 @@
     <translation>1 Nachricht wartet darauf, gelesen zu werden.</translation></message>
   <message><source>1 of them was sent again and failed again.</source>
     <translation>1 davon wurde erneut gesendet und ist wieder fehlgeschlagen.</translation></message>
-  <message><source>All were sent again and failed again.</source>
-    <translation>Alle wurden erneut gesendet und sind wieder fehlgeschlagen.</translation></message>
   <message><source>At least %1 messages</source>
     <translation>Mindestens %1 Nachrichten</translation></message>
   <message><source>At least 1 message</source>
@@ -28249,6 +28273,8 @@
     <translation>Das Ergebnis von 1 Nachricht ist unbekannt.</translation></message>
   <message><source>The outcomes of %1 messages are unknown.</source>
     <translation>Die Ergebnisse von %1 Nachrichten sind unbekannt.</translation></message>
+  <message><source>These were sent again and failed again.</source>
+    <translation>Diese wurden erneut gesendet und sind wieder fehlgeschlagen.</translation></message>
 </context>
 <context>
   <name>ui::deadletters::DeadLettersPage</name>
@@ -29079,12 +29105,6 @@
 </context>
 <context>
   <name>ui::groups::HappenedList</name>
-  <message><source>Loading…</source>
-    <translation>Wird geladen…</translation></message>
-  <message><source>No earlier problems.</source>
-    <translation>Keine früheren Probleme.</translation></message>
-  <message><source>Samsa has data for only a part of this period.</source>
-    <translation>Samsa hat nur für einen Teil dieses Zeitraums Daten.</translation></message>
   <message><source>Show %1 more</source>
     <translation>%1 weitere anzeigen</translation></message>
   <message><source>Show fewer</source>
@@ -29462,6 +29482,8 @@
     <translation>Labor</translation></message>
   <message><source>Messages</source>
     <translation>Nachrichten</translation></message>
+  <message><source>No client has been checked yet.</source>
+    <translation>Bisher wurde kein Client geprüft.</translation></message>
   <message><source>Nothing found since %1.</source>
     <translation>Seit %1 nichts gefunden.</translation></message>
   <message><source>Result</source>
@@ -29633,6 +29655,8 @@
     <translation>Mehr</translation></message>
   <message><source>Name</source>
     <translation>Name</translation></message>
+  <message><source>No client has been checked yet.</source>
+    <translation>Bisher wurde kein Client geprüft.</translation></message>
   <message><source>No fault is active</source>
     <translation>Keine Störung ist aktiv</translation></message>
   <message><source>No problem found since %1.</source>
@@ -29703,6 +29727,8 @@
     <translation>wie Kafka</translation></message>
   <message><source>playing with seed %1</source>
     <translation>läuft mit Seed %1</translation></message>
+  <message><source>some brokers do not answer</source>
+    <translation>einige Broker antworten nicht</translation></message>
   <message><source>such as 30m, 12h or 8d</source>
     <translation>etwa 30m, 12h oder 8d</translation></message>
 </context>
@@ -29722,8 +29748,6 @@
     <translation>An Brokern</translation></message>
   <message><source>At request number</source>
     <translation>Bei Anfrage Nr.</translation></message>
-  <message><source>Be as slow and as strict as Kafka, so that no client's mistake stays hidden.</source>
-    <translation>So langsam und so streng wie Kafka sein, damit kein Fehler eines Clients verborgen bleibt.</translation></message>
   <message><source>Behave like Kafka</source>
     <translation>Wie Kafka verhalten</translation></message>
   <message><source>Between brokers</source>
@@ -29732,6 +29756,8 @@
     <translation>Datenträger stören</translation></message>
   <message><source>Broker</source>
     <translation>Broker</translation></message>
+  <message><source>Brokers are as slow and strict as Kafka's, which exposes bugs in clients.</source>
+    <translation>Die Broker sind so langsam und streng wie die von Kafka, was Fehler in Clients aufdeckt.</translation></message>
   <message><source>Chance</source>
     <translation>Chance</translation></message>
   <message><source>Choose the brokers or the client to cut off.</source>
@@ -29858,14 +29884,14 @@
     <translation>%1 konnte nicht gespeichert werden: %2</translation></message>
   <message><source>Fault scripts (*.faults)</source>
     <translation>Störungsskripte (*.faults)</translation></message>
+  <message><source>Injects faults until you heal them. A correct application survives all. The same seed repeats a run.</source>
+    <translation>Erzeugt Störungen, bis Sie sie beheben. Eine korrekte Anwendung übersteht alle. Derselbe Seed wiederholt einen Lauf.</translation></message>
   <message><source>It breaks brokers on purpose. Start a local cluster, and point your application at it.</source>
     <translation>Es stört Broker absichtlich. Starten Sie einen lokalen Cluster und richten Sie Ihre Anwendung darauf.</translation></message>
   <message><source>Its data and snapshots are kept.</source>
     <translation>Seine Daten und Snapshots bleiben erhalten.</translation></message>
   <message><source>Loading from %1</source>
     <translation>Wird von %1 geladen</translation></message>
-  <message><source>Plays faults that a correct application survives, until you heal them. The same seed repeats a run.</source>
-    <translation>Spielt Störungen ab, die eine korrekte Anwendung übersteht, bis Sie sie beheben. Derselbe Seed wiederholt einen Lauf.</translation></message>
   <message><source>Run chaos</source>
     <translation>Chaos starten</translation></message>
   <message><source>Samsa keeps trying.</source>
@@ -30090,6 +30116,8 @@
     <translation>Letzter Offset</translation></message>
   <message><source>Leader epoch</source>
     <translation>Leader-Epoche</translation></message>
+  <message><source>Look for new batches</source>
+    <translation>Neue Batches suchen</translation></message>
   <message><source>Modified</source>
     <translation>Geändert</translation></message>
   <message><source>Newest timestamp</source>
@@ -30130,8 +30158,8 @@
     <translation>Dieses Segment hat noch keine Batches auf dem Datenträger.</translation></message>
   <message><source>Topic</source>
     <translation>Topic</translation></message>
-  <message><source>all up to %1</source>
-    <translation>alle bis %1</translation></message>
+  <message><source>complete as of %1</source>
+    <translation>vollständig, Stand %1</translation></message>
   <message><source>damaged</source>
     <translation>beschädigt</translation></message>
   <message><source>more follow</source>
@@ -30173,8 +30201,8 @@
     <translation>Ereignisarten</translation></message>
   <message><source>Last %1</source>
     <translation>Letzte %1</translation></message>
-  <message><source>Nothing of this kind happened in this range.</source>
-    <translation>In diesem Zeitraum gab es kein Ereignis dieser Art.</translation></message>
+  <message><source>No event matches in this period.</source>
+    <translation>In diesem Zeitraum passt kein Ereignis.</translation></message>
   <message><source>Queue</source>
     <translation>Queue</translation></message>
   <message><source>Range of the timeline</source>
@@ -30270,8 +30298,6 @@
     <translation>Wird geladen…</translation></message>
   <message><source>No request matches the filter.</source>
     <translation>Keine Anfrage passt zum Filter.</translation></message>
-  <message><source>Not captured</source>
-    <translation>Nicht aufgezeichnet</translation></message>
   <message><source>Out of date</source>
     <translation>Veraltet</translation></message>
   <message><source>Pause</source>
@@ -30466,8 +30492,8 @@
     <translation>Erster Port</translation></message>
   <message><source>For Avro, Protobuf and JSON Schema, with Confluent's API.</source>
     <translation>Für Avro, Protobuf und JSON Schema, mit der API von Confluent.</translation></message>
-  <message><source>For containers and other machines. Each line has an address of this machine and the host name that clients use. 127.0.0.1 alone admits this machine's other users.</source>
-    <translation>Für Container und andere Rechner. Jede Zeile enthält eine Adresse dieses Rechners und den Hostnamen, den Clients verwenden. 127.0.0.1 allein lässt die anderen Benutzer dieses Rechners zu.</translation></message>
+  <message><source>For containers and other machines. Each line has an address of this machine and the host name that clients use. To admit this machine's other users, enter only 127.0.0.1.</source>
+    <translation>Für Container und andere Rechner. Jede Zeile enthält eine Adresse dieses Rechners und den Hostnamen, den Clients verwenden. Um die anderen Benutzer dieses Rechners zuzulassen, geben Sie nur 127.0.0.1 ein.</translation></message>
   <message><source>Kafka directory</source>
     <translation>Kafka-Verzeichnis</translation></message>
   <message><source>Keep running when Samsa is closed</source>
@@ -30548,8 +30574,6 @@
     <translation>noch %1 zu kopieren</translation></message>
   <message><source>%1 to go</source>
     <translation>noch %1</translation></message>
-  <message><source>%L1 unavailable</source>
-    <translation>%L1 nicht verfügbar</translation></message>
   <message numerus="yes"><source>%Ln leader(s) not preferred</source>
     <translation><numerusform>%Ln Leader nicht bevorzugt</numerusform><numerusform>%Ln Leader nicht bevorzugt</numerusform></translation></message>
   <message numerus="yes"><source>%Ln partition(s) moving</source>
@@ -31490,8 +31514,8 @@
     <translation>Alle Nachrichten statt einer Stichprobe zählen</translation></message>
   <message><source>Fields</source>
     <translation>Felder</translation></message>
-  <message><source>Formats, sizes and partitions</source>
-    <translation>Formate, Größen und Partitionen</translation></message>
+  <message><source>Formats and sizes</source>
+    <translation>Formate und Größen</translation></message>
   <message><source>Messages over time</source>
     <translation>Nachrichten im Zeitverlauf</translation></message>
   <message><source>Most frequent values</source>
@@ -31683,8 +31707,6 @@
     <translation>Keine Spiegelung gefunden</translation></message>
   <message><source>Nothing matches the filter.</source>
     <translation>Nichts passt zum Filter.</translation></message>
-  <message><source>One may exist unseen, because %1.</source>
-    <translation>Es könnte dennoch eine geben. Grund: %1.</translation></message>
   <message><source>Other cluster</source>
     <translation>Anderer Cluster</translation></message>
   <message><source>Rewind later offsets that the group has here</source>
@@ -31701,6 +31723,8 @@
     <translation>Die Gruppe liest auf %1 dort weiter, wo sie auf %2 aufgehört hat. Einige Nachrichten liest sie möglicherweise doppelt.</translation></message>
   <message><source>The source shows no topics.</source>
     <translation>Die Quelle zeigt keine Topics.</translation></message>
+  <message><source>There may be a mirror that Samsa cannot see, because %1.</source>
+    <translation>Es könnte eine Spiegelung geben, die Samsa nicht sieht. Grund: %1.</translation></message>
   <message><source>Topics</source>
     <translation>Topics</translation></message>
   <message><source>all are on the target</source>
@@ -31773,8 +31797,6 @@
     <translation>Broker</translation></message>
   <message><source>Broker %1</source>
     <translation>Broker %1</translation></message>
-  <message><source>Broker %1 (%2)</source>
-    <translation>Broker %1 (%2)</translation></message>
   <message><source>Broker %1 log</source>
     <translation>Log von Broker %1</translation></message>
   <message><source>Brokers</source>
@@ -31791,8 +31813,6 @@
     <translation>Kill</translation></message>
   <message><source>Kill broker %1</source>
     <translation>Broker %1 hart beenden</translation></message>
-  <message><source>Largest</source>
-    <translation>Größter</translation></message>
   <message><source>Leaders</source>
     <translation>Leader</translation></message>
   <message><source>Log</source>
@@ -32075,8 +32095,6 @@
     <translation>Broker neu starten</translation></message>
   <message><source>Resume the broker</source>
     <translation>Broker fortsetzen</translation></message>
-  <message><source>Samsa's engine</source>
-    <translation>Samsas Engine</translation></message>
   <message><source>Select a broker first</source>
     <translation>Wählen Sie zuerst einen Broker aus</translation></message>
   <message><source>Show broker log</source>
@@ -32397,12 +32415,20 @@
     <translation>, keine mit Key</translation></message>
   <message><source>File summary</source>
     <translation>Dateiübersicht</translation></message>
+  <message><source>First messages</source>
+    <translation>Erste Nachrichten</translation></message>
   <message><source>JSON, CSV, lines of text, or the export of another tool.</source>
     <translation>JSON, CSV, Textzeilen oder der Export eines anderen Werkzeugs.</translation></message>
+  <message><source>Key</source>
+    <translation>Key</translation></message>
   <message><source>Line %1: %2</source>
     <translation>Zeile %1: %2</translation></message>
   <message><source>Reading the file…</source>
     <translation>Die Datei wird gelesen…</translation></message>
+  <message><source>There is no such file.</source>
+    <translation>Diese Datei gibt es nicht.</translation></message>
+  <message><source>Value</source>
+    <translation>Wert</translation></message>
 </context>
 <context>
   <name>ui::replay::ImportPage</name>
@@ -32464,6 +32490,8 @@
     <translation>Ein Wert pro JSON-Wert oder Zeile</translation></message>
   <message><source>One value per line</source>
     <translation>Ein Wert pro Textzeile</translation></message>
+  <message><source>Options</source>
+    <translation>Optionen</translation></message>
   <message><source>Partitioner</source>
     <translation>Partitioner</translation></message>
   <message><source>Protobuf type, optional</source>
@@ -32472,6 +32500,8 @@
     <translation>Lesen als</translation></message>
   <message><source>Schemas</source>
     <translation>Schemas</translation></message>
+  <message><source>Schemas and partitioner</source>
+    <translation>Schemas und Partitioner</translation></message>
   <message><source>Target</source>
     <translation>Ziel</translation></message>
   <message><source>The encoding of a file that has no byte order mark</source>
@@ -32731,8 +32761,8 @@
     <translation>Wählen Sie zuerst einen Befund</translation></message>
   <message><source>Findings to show</source>
     <translation>Anzuzeigende Befunde</translation></message>
-  <message><source>Fix the chosen finding</source>
-    <translation>Den gewählten Befund beheben</translation></message>
+  <message><source>Fix the selected finding</source>
+    <translation>Den ausgewählten Befund beheben</translation></message>
   <message><source>Fix…</source>
     <translation>Beheben…</translation></message>
   <message><source>Open</source><comment>Findings that are not accepted</comment>
@@ -32859,6 +32889,8 @@
     <translation>neu in %1</translation></message>
   <message><source>changed in %1</source>
     <translation>geändert in %1</translation></message>
+  <message><source>none (%1)</source>
+    <translation>keiner (%1)</translation></message>
   <message><source>optional</source>
     <translation>optional</translation></message>
   <message><source>required</source>
@@ -33122,10 +33154,10 @@
     <translation>Samsa hat nicht alle Consumer-Gruppen gesehen, es kann also weitere geben.</translation></message>
   <message><source>Update %1 from version %2 before producers switch.</source>
     <translation>Aktualisieren Sie %1 von Version %2 auf die neuere, bevor die Producer umstellen.</translation></message>
-  <message><source>With either version, some messages are a risk for %1.</source>
-    <translation>Mit jeder der beiden Versionen sind einige Nachrichten ein Risiko für %1.</translation></message>
-  <message><source>With version %2, older messages are a risk for %1.</source>
-    <translation>Mit Version %2 sind ältere Nachrichten ein Risiko für %1.</translation></message>
+  <message><source>With either version, %1 may fail to read some messages.</source>
+    <translation>Mit jeder der beiden Versionen sind einige Nachrichten für %1 möglicherweise nicht lesbar.</translation></message>
+  <message><source>With version %2, %1 may fail to read older messages.</source>
+    <translation>Mit Version %2 sind ältere Nachrichten für %1 möglicherweise nicht lesbar.</translation></message>
 </context>
 <context>
   <name>ui::schemas::SubjectView</name>
@@ -33816,6 +33848,8 @@
   <name>ui::shell::Sidebar</name>
   <message><source>%1 (pinned)</source>
     <translation>%1 (angeheftet)</translation></message>
+  <message><source>%1 of %2</source><comment>listed topics</comment>
+    <translation>%1 von %2</translation></message>
   <message><source>%1 of %2 connected</source>
     <translation>%1 von %2 verbunden</translation></message>
   <message><source>%1 · production</source>
@@ -34102,8 +34136,6 @@
     <translation>Automatisch</translation></message>
   <message><source>Choose a cluster</source>
     <translation>Cluster wählen</translation></message>
-  <message><source>Choose a cluster to compare this one with.</source>
-    <translation>Wählen Sie einen Cluster zum Vergleichen.</translation></message>
   <message><source>Compare clusters</source>
     <translation>Cluster vergleichen</translation></message>
   <message><source>Compare the clusters first</source>
@@ -34216,10 +34248,8 @@
     <translation>Art</translation></message>
   <message><source>Name</source>
     <translation>Name</translation></message>
-  <message><source>Promote back…</source>
-    <translation>Zurückübertragen…</translation></message>
-  <message><source>Promote…</source>
-    <translation>Übertragen…</translation></message>
+  <message><source>Promote to %1…</source>
+    <translation>Nach %1 übertragen…</translation></message>
   <message><source>Schema</source>
     <translation>Schema</translation></message>
   <message><source>Source</source>
@@ -34383,10 +34413,10 @@
     <translation>Nicht in der Datei</translation></message>
   <message><source>Only a part of %1 can be exported</source>
     <translation>Nur ein Teil von %1 lässt sich exportieren</translation></message>
-  <message><source>Promoting a row gives %1 what %2 has.</source>
-    <translation>Wenn Sie eine Zeile übertragen, erhält %1, was %2 hat.</translation></message>
   <message><source>Quota of %1</source>
     <translation>Quota von %1</translation></message>
+  <message><source>Quotas, users and broker settings are not compared.</source>
+    <translation>Quotas, Benutzer und Broker-Einstellungen werden nicht verglichen.</translation></message>
   <message><source>Schemas of %1</source>
     <translation>Schemas von %1</translation></message>
   <message><source>Seed of %1</source>
@@ -34769,7 +34799,7 @@
     <translation>Auswahl</translation></message>
   <message><source>Selected period</source>
     <translation>Ausgewählter Zeitraum</translation></message>
-  <message><source>Some messages of the last minute are still unread.</source>
+  <message><source>Some messages from the last minute are still unread.</source>
     <translation>Einige Nachrichten der letzten Minute sind noch ungelesen.</translation></message>
   <message><source>The list selects messages by timestamp, so it may show fewer.</source>
     <translation>Die Liste wählt Nachrichten nach Zeitstempel aus und zeigt daher möglicherweise weniger.</translation></message>
@@ -34898,8 +34928,6 @@
     <translation><numerusform>%Ln Partition wird verschoben</numerusform><numerusform>%Ln Partitionen werden verschoben</numerusform></translation></message>
   <message numerus="yes"><source>%Ln pinned</source>
     <translation><numerusform>%Ln angeheftet</numerusform><numerusform>%Ln angeheftet</numerusform></translation></message>
-  <message numerus="yes"><source>%Ln topic(s)</source>
-    <translation><numerusform>%Ln Topic</numerusform><numerusform>%Ln Topics</numerusform></translation></message>
   <message numerus="yes"><source>%Ln topic(s) not visible</source>
     <translation><numerusform>%Ln Topic nicht sichtbar</numerusform><numerusform>%Ln Topics nicht sichtbar</numerusform></translation></message>
   <message><source>Activity</source>

@@ -134,8 +134,6 @@
     <translation><numerusform>For %n day, undo brings back the messages, the settings and the positions of groups.</numerusform><numerusform>For %n days, undo brings back the messages, the settings and the positions of groups.</numerusform></translation></message>
   <message numerus="yes"><source>Frees %1, and keeps %n point(s).</source>
     <translation><numerusform>Frees %1, and keeps %n point.</numerusform><numerusform>Frees %1, and keeps %n points.</numerusform></translation></message>
-  <message numerus="yes"><source>Messages of %n topic(s) will be deleted.</source>
-    <translation><numerusform>Messages of %n topic will be deleted.</numerusform><numerusform>Messages of %n topics will be deleted.</numerusform></translation></message>
   <message numerus="yes"><source>Remove %n point(s)</source>
     <translation><numerusform>Remove %n point</numerusform><numerusform>Remove %n points</numerusform></translation></message>
   <message numerus="yes"><source>Removes %1, and keeps %n point(s).</source>
@@ -666,8 +664,6 @@
     <translation><numerusform>%1 has %2 open dead letter.</numerusform><numerusform>%1 has %2 open dead letters.</numerusform></translation></message>
   <message numerus="yes"><source>%1 message(s) of %2 failed in %3.</source>
     <translation><numerusform>%1 message of %2 failed in %3.</numerusform><numerusform>%1 messages of %2 failed in %3.</numerusform></translation></message>
-  <message numerus="yes"><source>%1 partition(s)</source>
-    <translation><numerusform>%1 partition</numerusform><numerusform>%1 partitions</numerusform></translation></message>
   <message numerus="yes"><source>%Ln dead letter(s) waited in %1.</source>
     <translation><numerusform>%Ln dead letter waited in %1.</numerusform><numerusform>%Ln dead letters waited in %1.</numerusform></translation></message>
   <message numerus="yes"><source>%Ln partition(s) were offline.</source>
@@ -1382,8 +1378,6 @@
     <translation><numerusform>%Ln partition moving</numerusform><numerusform>%Ln partitions moving</numerusform></translation></message>
   <message numerus="yes"><source>%Ln pinned</source>
     <translation><numerusform>%Ln pinned</numerusform><numerusform>%Ln pinned</numerusform></translation></message>
-  <message numerus="yes"><source>%Ln topic(s)</source>
-    <translation><numerusform>%Ln topic</numerusform><numerusform>%Ln topics</numerusform></translation></message>
   <message numerus="yes"><source>%Ln topic(s) not visible</source>
     <translation><numerusform>%Ln topic not visible</numerusform><numerusform>%Ln topics not visible</numerusform></translation></message>
 </context>

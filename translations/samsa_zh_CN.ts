@@ -1106,8 +1106,8 @@
     <translation>最新时间戳</translation></message>
   <message><source>Not every partition's newest message is known.</source>
     <translation>部分分区的最新消息未知。</translation></message>
-  <message><source>Retention</source>
-    <translation>保留</translation></message>
+  <message><source>Retention by age</source>
+    <translation>按时间保留</translation></message>
   <message><source>no time limit</source>
     <translation>无时间限制</translation></message>
 </context>
@@ -1984,8 +1984,8 @@
     <translation>仅涵盖在此计算机上创建的备份。</translation></message>
   <message><source>It replaces the unfinished cluster of an earlier attempt.</source>
     <translation>它将替换之前尝试时留下的未完成集群。</translation></message>
-  <message><source>It takes about %1 before compression.</source>
-    <translation>压缩前约占 %1。</translation></message>
+  <message><source>It takes about %1.</source>
+    <translation>约占 %1。</translation></message>
   <message><source>Its manifest is damaged.</source>
     <translation>其清单已损坏。</translation></message>
   <message><source>Its min.insync.replicas is %1, so writes need all of them.</source>
@@ -2032,10 +2032,10 @@
     <translation>消息起始时间</translation></message>
   <message><source>Messages keep their partitions, order and timestamps, and groups continue at the same message. If it is interrupted, run it again: no message is stored twice.</source>
     <translation>消息的分区、顺序和时间戳保持不变，各组从同一条消息继续消费。如果中断，请再次运行：消息不会重复存储。</translation></message>
-  <message numerus="yes"><source>Messages of %n topic(s) will be deleted.</source>
-    <translation><numerusform>将删除 %n 个主题的消息。</numerusform></translation></message>
   <message><source>Messages up to</source>
     <translation>消息截止时间</translation></message>
+  <message><source>Messages will be deleted.</source>
+    <translation>将删除消息。</translation></message>
   <message><source>Name the topics instead of a pattern.</source>
     <translation>请指定主题名称，而不是模式。</translation></message>
   <message><source>New names</source>
@@ -2064,8 +2064,8 @@
     <translation>没有任何损坏。</translation></message>
   <message><source>Nothing is written to %1. To run your consumer again, rewind %2 to the snapshot “%3”.</source>
     <translation>不会向 %1 写入任何内容。要再次运行消费者，请将 %2 回退到快照“%3”。</translation></message>
-  <message><source>Nothing on the cluster changes. Pruning removes old points.</source>
-    <translation>集群不会有任何变化。旧备份点可通过清理移除。</translation></message>
+  <message><source>Nothing on the cluster changes.</source>
+    <translation>集群不会有任何变化。</translation></message>
   <message><source>Older messages of %1 may be only in these points.</source>
     <translation>%1 的较早消息可能只存在于这些备份点中。</translation></message>
   <message><source>Older than</source>
@@ -2182,8 +2182,8 @@
     <translation>备份脱敏主题的原始值。审计日志会记录此操作。</translation></message>
   <message><source>Saves committed messages with their settings, schemas, groups and ACLs. Running it again adds only what is new. It also works on a locked cluster.</source>
     <translation>备份已提交的消息及其配置、Schema、组和 ACL。再次运行时只添加新增内容。也适用于已锁定的集群。</translation></message>
-  <message><source>Saves their settings, schemas, groups and ACLs too. The cluster is only read.</source>
-    <translation>同时备份其配置、Schema、组和 ACL。对集群只进行读取。</translation></message>
+  <message><source>Saves their settings, schemas, groups and ACLs too.</source>
+    <translation>同时备份其配置、Schema、组和 ACL。</translation></message>
   <message><source>Schemas</source>
     <translation>Schema</translation></message>
   <message><source>Settings</source>
@@ -2250,8 +2250,6 @@
     <translation>集群将获得 %1 的原始值，此操作会记入历史。</translation></message>
   <message><source>The cluster has the saved offsets, groups and schema IDs, and takes %1.</source>
     <translation>该集群具有备份中的偏移量、组和 Schema ID，占用 %1。</translation></message>
-  <message><source>The cluster is only read.</source>
-    <translation>只会读取集群。</translation></message>
   <message><source>The cluster refuses %1=-1 for %2, so retention may delete the restored messages.</source>
     <translation>集群拒绝为 %2 设置 %1=-1，因此保留策略可能删除恢复的消息。</translation></message>
   <message><source>The copy has expired or was deleted, so no message comes back.</source>
@@ -3208,8 +3206,6 @@
     <translation><numerusform>%1，%n 个 Broker</numerusform></translation></message>
   <message numerus="yes"><source>%Ln finding(s)</source>
     <translation><numerusform>%Ln 个风险项</numerusform></translation></message>
-  <message><source>, </source>
-    <translation>，</translation></message>
   <message><source>All clusters are fine.</source>
     <translation>所有集群均正常。</translation></message>
   <message><source>All known problems are muted.</source>
@@ -3258,6 +3254,8 @@
     <translation>Samsa 无法与该集群建立安全连接。</translation></message>
   <message><source>Samsa is connecting to it.</source>
     <translation>Samsa 正在连接该集群。</translation></message>
+  <message><source>Stalled group</source>
+    <translation>停滞的组</translation></message>
   <message><source>Start</source>
     <translation>启动</translation></message>
   <message><source>Still checking for problems…</source>
@@ -3779,8 +3777,8 @@
     <translation>%1 个值</translation></message>
   <message><source>%1, from message %2</source>
     <translation>%1，从第 %2 条消息起</translation></message>
-  <message><source>%1. To send binary data, use samsa topic send --value-file</source>
-    <translation>%1。要发送二进制数据，请使用 samsa topic send --value-file</translation></message>
+  <message><source>%1. To send binary data, use samsa topic send</source>
+    <translation>%1。要发送二进制数据，请使用 samsa topic send</translation></message>
   <message><source>%1. To send its bytes as they are, choose the format Base64 first</source>
     <translation>%1。要原样发送其字节，请先选择 Base64 格式</translation></message>
   <message><source>--%1 %2 cannot be combined with the options of a schema</source>
@@ -6364,6 +6362,8 @@
     <translation>如果情况不变，Samsa 约 %1 后即可判断。</translation></message>
   <message><source>In %1, the committed offset is before the oldest remaining message.</source>
     <translation>在 %1 中，已提交的偏移量早于现存最早的消息。</translation></message>
+  <message><source>In %1, the group's offsets were moved forward by %2, most recently at %3.</source>
+    <translation>在 %1 中，该组的偏移量被向前移动了 %2，最近一次在 %3。</translation></message>
   <message numerus="yes"><source>In that time a member has left at least %Ln time(s). The last one seen was %1 on %2, at %3.</source>
     <translation><numerusform>在此期间有成员离开至少 %Ln 次，最近看到的是 %2 上的 %1，时间为 %3。</numerusform></translation></message>
   <message numerus="yes"><source>In the last %1, %Ln member(s) left soon after joining, about one every %2: %3.</source>
@@ -6424,8 +6424,6 @@
     <translation>其偏移量大约每 %1 推进一次，最近一次在 %2。</translation></message>
   <message><source>Its offsets expired, or its topics were deleted.</source>
     <translation>其偏移量已过期，或其主题已被删除。</translation></message>
-  <message><source>Its offsets were moved forward by %1, most recently at %2.</source>
-    <translation>其偏移量被向前移动了 %1，最近一次在 %2。</translation></message>
   <message><source>Its offsets were reset at %1.</source>
     <translation>其偏移量已于 %1 重置。</translation></message>
   <message><source>Its partition of __consumer_offsets has had fewer replicas in sync than min.insync.replicas for at least %1.</source>
@@ -9169,12 +9167,16 @@
   <name>FindAnything</name>
   <message><source>Group</source>
     <translation>组</translation></message>
+  <message><source>Open Trace, and paste this long list there</source>
+    <translation>打开“追踪”，并在其中粘贴这个长列表</translation></message>
   <message><source>Topic</source>
     <translation>主题</translation></message>
   <message><source>Trace</source>
     <translation>追踪</translation></message>
   <message><source>Trace the ID %1 through all topics</source>
     <translation>在所有主题中追踪 ID %1</translation></message>
+  <message><source>Trace these %1 IDs through all topics</source>
+    <translation>在所有主题中追踪这 %1 个 ID</translation></message>
 </context>
 <context>
   <name>Flow</name>
@@ -9340,10 +9342,10 @@
     <translation>无事务 ID</translation></message>
   <message><source>Nodes</source>
     <translation>节点</translation></message>
+  <message><source>Not identified yet</source>
+    <translation>尚未识别</translation></message>
   <message><source>Not responding</source>
     <translation>无响应</translation></message>
-  <message><source>Not seen writing</source>
-    <translation>未观察到写入</translation></message>
   <message><source>One look cannot tell how fast a group reads, or whether it is falling behind. The window and samsa watch can.</source>
     <translation>单次查看无法判断组的读取速度或是否越来越落后。窗口和 samsa watch 可以。</translation></message>
   <message><source>Parts of the flow may be missing or out of date, because %1.</source>
@@ -11062,8 +11064,6 @@
     <translation>大小</translation></message>
   <message><source>Snapshots</source>
     <translation>快照</translation></message>
-  <message><source>Some records are no longer in the log, so the counts may be too low.</source>
-    <translation>部分记录已不在日志中，因此计数可能偏低。</translation></message>
   <message><source>Start a new cluster from a snapshot</source>
     <translation>从快照启动新集群</translation></message>
   <message><source>Started chaos</source>
@@ -11126,8 +11126,6 @@
     <translation>集群将视其数据已老化 %1。</translation></message>
   <message><source>The controller added %1</source>
     <translation>控制器添加了 %1</translation></message>
-  <message><source>The controller records each change of brokers, topics and settings here.</source>
-    <translation>控制器在这里记录 Broker、主题和配置的每次变更。</translation></message>
   <message><source>The controller updated %1</source>
     <translation>控制器更新了 %1</translation></message>
   <message numerus="yes"><source>The controller wrote %Ln no-op record(s), which change nothing</source>
@@ -11278,6 +11276,8 @@
     <translation>种子 %1</translation></message>
   <message><source>snapshot %1</source>
     <translation>快照 %1</translation></message>
+  <message><source>some records are no longer in the log</source>
+    <translation>部分记录已不在日志中</translation></message>
   <message><source>step %1</source>
     <translation>步骤 %1</translation></message>
   <message><source>the clients of %1 could not be checked</source>
@@ -14042,8 +14042,6 @@
     <translation>文件夹或存储桶</translation></message>
   <message><source>For Amazon S3, enter s3://BUCKET/PREFIX. For other providers, add ?endpoint=URL.</source>
     <translation>使用 Amazon S3 时，请输入 s3://BUCKET/PREFIX。使用其他服务商时，请加上 ?endpoint=URL。</translation></message>
-  <message><source>It encrypts the backup. If you lose it, the backup is lost too.</source>
-    <translation>口令用于加密备份。口令一旦丢失，备份也将无法读取。</translation></message>
   <message><source>Masked topics</source>
     <translation>脱敏的主题</translation></message>
   <message><source>Not chosen</source>
@@ -14074,6 +14072,8 @@
     <translation>首次备份需要空文件夹。之后的备份只添加新增内容。</translation></message>
   <message><source>Topics</source>
     <translation>主题</translation></message>
+  <message><source>Without the passphrase, the backup cannot be restored.</source>
+    <translation>没有口令就无法恢复备份。</translation></message>
 </context>
 <context>
   <name>PollThread</name>
@@ -14119,6 +14119,8 @@
     <translation>%1 个连接器已失败或有失败的任务，其中包括 %2。</translation></message>
   <message><source>%1 dead-letter topics hold messages, and %2 has had the most.</source>
     <translation>%1 个死信主题中有消息，其中 %2 最多。</translation></message>
+  <message><source>%1 degraded</source>
+    <translation>%1 个降级</translation></message>
   <message><source>%1 down</source>
     <translation>%1 个宕机</translation></message>
   <message><source>%1 failed</source>
@@ -14137,10 +14139,10 @@
     <translation><numerusform>%2 的 %1 条消息在 %3 中处理失败。</numerusform></translation></message>
   <message><source>%1 nearly full</source>
     <translation>%1 个将满</translation></message>
+  <message><source>%1 offline</source>
+    <translation>%1 个离线</translation></message>
   <message><source>%1 over limit</source>
     <translation>%1 个超出阈值</translation></message>
-  <message numerus="yes"><source>%1 partition(s)</source>
-    <translation><numerusform>%1 个分区</numerusform></translation></message>
   <message><source>%1 rebalancing</source>
     <translation>%1 个再均衡中</translation></message>
   <message><source>%1 silent</source>
@@ -15692,8 +15694,8 @@
     <translation>%1（%2 条消息）</translation></message>
   <message><source>%1 (%2), every line checked</source>
     <translation>%1（%2），已检查每一行</translation></message>
-  <message><source>%1 (about %2)</source>
-    <translation>%1（约 %2）</translation></message>
+  <message><source>%1 (about %2 uncompressed)</source>
+    <translation>%1（未压缩时约 %2）</translation></message>
   <message><source>%1 (missing, because its rule removes it)</source>
     <translation>%1（已被其规则移除，因此缺失）</translation></message>
   <message><source>%1 (size unknown)</source>
@@ -16052,8 +16054,8 @@
     <translation>长度超过 %1。</translation></message>
   <message><source>It is not JSON (%1).</source>
     <translation>这不是 JSON（%1）。</translation></message>
-  <message><source>It is not UTF-8 text. Choose the file's encoding (--encoding), or save the file as UTF-8.</source>
-    <translation>这不是 UTF-8 文本。请选择文件的编码（--encoding），或将文件保存为 UTF-8。</translation></message>
+  <message><source>It is not UTF-8 text. Save the file as UTF-8, or import it with its encoding (--encoding).</source>
+    <translation>这不是 UTF-8 文本。请将文件保存为 UTF-8，或在导入时指定其编码（--encoding）。</translation></message>
   <message><source>It is not a JSON object in UTF-8.</source>
     <translation>这不是 UTF-8 编码的 JSON 对象。</translation></message>
   <message><source>It is not valid JSON.</source>
@@ -16268,6 +16270,8 @@
     <translation>Samsa 不知道 Schema Registry，因此会发送纯文本，该主题的消费者可能无法处理。请指定 Schema Registry (--registry)。</translation></message>
   <message><source>Samsa sends in transactions, so consumers with isolation.level=read_committed get each message once, even if Samsa is killed. After an interruption, other consumers may get some twice.</source>
     <translation>Samsa 使用事务发送，因此即使 Samsa 被强制终止，isolation.level=read_committed 的消费者对每条消息也只会收到一次。中断后，其他消费者可能会重复收到部分消息。</translation></message>
+  <message><source>Samsa will create the topic %1 to record what was sent.</source>
+    <translation>Samsa 将创建主题 %1，用于记录已发送的内容。</translation></message>
   <message><source>Save the messages again as JSON with “Include raw data”.</source>
     <translation>请勾选“Include raw data”，重新将消息保存为 JSON。</translation></message>
   <message><source>Schema ID %1 (%2) has a different definition in the target's registry than in the source's. IDs are sent unchanged, so its consumers may misread these messages.</source>
@@ -16520,8 +16524,8 @@
     <translation>时间范围从发送开始的 %1 往前计算，而不是从现在。</translation></message>
   <message><source>The topic %1 does not exist on the target. Check its name, or have it created (--create-topics).</source>
     <translation>目标上不存在主题 %1。请检查名称，或让 Samsa 创建它（--create-topics）。</translation></message>
-  <message><source>The topic %1 records which dead letters were sent again. It is created if it is missing.</source>
-    <translation>主题 %1 记录哪些死信已重新发送。该主题不存在时会自动创建。</translation></message>
+  <message><source>The topic %1 records which dead letters were sent again.</source>
+    <translation>主题 %1 记录哪些死信已重新发送。</translation></message>
   <message><source>The topic accepts messages of at most %1 (max.message.bytes), the source up to %2: sending stops at the first one that is larger.</source>
     <translation>该主题接受的消息最大为 %1（max.message.bytes），而源最大为 %2：遇到第一条更大的消息时发送将停止。</translation></message>
   <message><source>The topic to write to. On another cluster, the default is the same name.</source>
@@ -18197,6 +18201,8 @@
     <translation>转到</translation></message>
   <message><source>It is stored unencrypted on this computer.</source>
     <translation>该项以未加密方式存储在此计算机上。</translation></message>
+  <message><source>It was open in the tab that now shows “%1”.</source>
+    <translation>该页面曾在当前显示“%1”的标签页中打开。</translation></message>
   <message><source>Keep this in the cluster's Saved list</source>
     <translation>保存到集群的“已保存”列表</translation></message>
   <message><source>Message %1 of “%2”</source>
@@ -18207,6 +18213,8 @@
     <translation>名称</translation></message>
   <message><source>Name of the value</source>
     <translation>值的名称</translation></message>
+  <message><source>No saved item matches.</source>
+    <translation>没有匹配的保存项。</translation></message>
   <message><source>Nothing</source>
     <translation>无</translation></message>
   <message><source>Nothing is saved yet. Press %1 in a search, a trace, a query, a repair or a draft.</source>
@@ -18257,6 +18265,8 @@
     <translation>保存的是修改内容。消息需要每次选择。</translation></message>
   <message><source>The end of “%1”</source>
     <translation>“%1”的末尾</translation></message>
+  <message><source>To see it, go back in the tab “%1”.</source>
+    <translation>要查看该页面，请在标签页“%1”中后退。</translation></message>
   <message><source>Undo</source>
     <translation>撤销</translation></message>
   <message><source>Write a query first.</source>
@@ -20003,6 +20013,8 @@
     <translation>%1 将获得 %2 中的消息。</translation></message>
   <message><source>%1 will get the settings of %2 from %3, and data will be lost.</source>
     <translation>%1 将从 %3 获得 %2 的配置，并且会丢失数据。</translation></message>
+  <message><source>%1, line %2: %3</source>
+    <translation>%1，第 %2 行：%3</translation></message>
   <message><source>%1, version %2</source>
     <translation>%1，版本 %2</translation></message>
   <message numerus="yes"><source>%Ln created</source>
@@ -20245,6 +20257,8 @@
     <translation><numerusform>集群只有 %n 个运行中的 Broker。</numerusform></translation></message>
   <message><source>The cluster is not secure, so it gets no users.</source>
     <translation>该集群不是安全集群，因此不会添加用户。</translation></message>
+  <message><source>The cluster was started with %1: %2, so the file's %3 is not used.</source>
+    <translation>集群启动时使用的是 %1: %2，因此不会采用文件中的 %3。</translation></message>
   <message><source>The cluster was started with %1: %2. To get the file's %3, delete the cluster first.</source>
     <translation>集群启动时使用的是 %1: %2。要改用文件中的 %3，请先删除集群。</translation></message>
   <message><source>The cluster will get what the file declares, and data will be lost: %1.</source>
@@ -20852,6 +20866,8 @@
     <translation>之后请编辑连接 %1，并输入您自己的 %2（samsa connection edit %3 --user NAME --password-file -）。</translation></message>
   <message><source>Edit the connection %1 in the window afterwards, and enter your own %2.</source>
     <translation>之后请在窗口中编辑连接 %1，并输入您自己的 %2。</translation></message>
+  <message><source>Everyone who can read the folder will see what looks like personal data in %1.</source>
+    <translation>能读取该文件夹的人都将看到 %1 中疑似个人数据的内容。</translation></message>
   <message><source>Export</source>
     <translation>导出</translation></message>
   <message><source>Export to a team's folder</source>
@@ -22007,6 +22023,8 @@
     <translation>删除该主题即可撤销。</translation></message>
   <message><source>Tombstones are removed sooner. A slow consumer that starts from the beginning may miss that a key was deleted.</source>
     <translation>墓碑消息会更早移除。从头开始读取的慢速消费者可能不知道某个键已被删除。</translation></message>
+  <message><source>Too few replicas are in sync now, so producers with acks=all will fail at once.</source>
+    <translation>当前已同步的副本太少，因此使用 acks=all 的生产者会立即失败。</translation></message>
   <message><source>Topics</source>
     <translation>主题</translation></message>
   <message><source>Turning off tiered storage permanently deletes the messages that are only in remote storage. They were not counted.</source>
@@ -22210,6 +22228,8 @@
 </context>
 <context>
   <name>Trace</name>
+  <message><source>This login sees no topics to search.</source>
+    <translation>此登录身份看不到任何可搜索的主题。</translation></message>
   <message><source>it has a line break</source>
     <translation>其中含有换行符</translation></message>
   <message><source>it is empty</source>
@@ -23334,8 +23354,6 @@
     <translation>这是生产环境</translation></message>
   <message><source>Try the sample</source>
     <translation>试用示例</translation></message>
-  <message><source>Welcome to Samsa</source>
-    <translation>欢迎使用 Samsa</translation></message>
 </context>
 <context>
   <name>app::desktop::Window</name>
@@ -24230,6 +24248,8 @@
     <translation>只有 librdkafka 支持 %1</translation></message>
   <message><source>only librdkafka supports the setting %1</source>
     <translation>只有 librdkafka 支持配置 %1</translation></message>
+  <message><source>only the application can decrypt this value; write the value itself</source>
+    <translation>只有应用本身能解密此值；请直接写入明文值</translation></message>
   <message><source>only the application can read its classpath; write the path of the file</source>
     <translation>只有应用程序自身能读取其 classpath；请写出文件的路径</translation></message>
   <message><source>open %1: %2</source>
@@ -24386,6 +24406,8 @@
     <translation>集群“%1”运行的是 Apache Kafka：请用 Kafka 自带的“bin/kafka-features.sh --bootstrap-server %2 upgrade”提升其功能级别</translation></message>
   <message><source>the cluster already has the maximum of %1 brokers</source>
     <translation>集群的 Broker 数已达上限 %1 个</translation></message>
+  <message><source>the cluster has no authorizer; set authorizer.class.name on its brokers, or for a local cluster choose “Turn on ACLs…” on the window's Access page</source>
+    <translation>集群没有授权器；请在其 Broker 上设置 authorizer.class.name，本地集群则可在窗口的“访问控制”页面选择“启用 ACL…”</translation></message>
   <message><source>the cluster is shutting down; try again once it has stopped</source>
     <translation>集群正在关闭；请在停止后重试</translation></message>
   <message><source>the cluster was locked meanwhile</source>
@@ -24576,6 +24598,8 @@
     <translation>此文件过大，不可能是保险库</translation></message>
   <message><source>this file with the login cannot be read</source>
     <translation>无法读取这个包含登录身份的文件</translation></message>
+  <message><source>this is UTF-16 or binary data; save the file as UTF-8</source>
+    <translation>这是 UTF-16 或二进制数据；请将文件保存为 UTF-8</translation></message>
   <message><source>this is not a PKCS#12 key store; convert a Java key store with: keytool -importkeystore -deststoretype PKCS12</source>
     <translation>这不是 PKCS#12 密钥库；Java 密钥库可用以下命令转换：keytool -importkeystore -deststoretype PKCS12</translation></message>
   <message><source>this is not a PKCS#12 store: %1</source>
@@ -24864,6 +24888,10 @@
     <translation>无</translation></message>
   <message><source>not a member</source>
     <translation>非成员</translation></message>
+  <message><source>not being read</source>
+    <translation>无人读取</translation></message>
+  <message><source>nothing to read</source>
+    <translation>没有可读的消息</translation></message>
   <message><source>nothing yet</source>
     <translation>暂无</translation></message>
   <message><source>shared</source>
@@ -25051,6 +25079,8 @@
     <translation>值</translation></message>
   <message><source>What it does</source>
     <translation>作用</translation></message>
+  <message><source>depends on the broker</source>
+    <translation>因 Broker 而异</translation></message>
   <message><source>the default</source>
     <translation>默认值</translation></message>
 </context>
@@ -25280,8 +25310,6 @@
     <translation>此 ACL 不针对主题或组</translation></message>
   <message><source>from %1</source>
     <translation>来自 %1</translation></message>
-  <message><source>no authorizer</source>
-    <translation>无授权器</translation></message>
   <message><source>the broker settings</source>
     <translation>Broker 配置</translation></message>
 </context>
@@ -25301,8 +25329,8 @@
     <translation>取消</translation></message>
   <message><source>Checking…</source>
     <translation>正在检查…</translation></message>
-  <message><source>Choose a user and a topic to see what is missing. A new name creates a user.</source>
-    <translation>选择用户和主题，查看还缺少什么。输入新名称会创建用户。</translation></message>
+  <message><source>Choose a user and a topic to see which ACLs are missing. A new name creates a user.</source>
+    <translation>选择用户和主题，查看缺少哪些 ACL。输入新名称会创建用户。</translation></message>
   <message><source>Create login and give access</source>
     <translation>创建登录身份并授权</translation></message>
   <message><source>Give access</source>
@@ -25969,8 +25997,12 @@
     <translation>已为 %1 添加脱敏规则</translation></message>
   <message><source>Added partitions to %1</source>
     <translation>已为 %1 增加分区</translation></message>
+  <message><source>Backed up to %1</source>
+    <translation>已备份到 %1</translation></message>
   <message><source>Changed ACLs: %1</source>
     <translation>已更改 ACL：%1</translation></message>
+  <message><source>Changed alert rules: %1</source>
+    <translation>已更改告警规则：%1</translation></message>
   <message><source>Changed the offsets of connector %1</source>
     <translation>已更改连接器 %1 的偏移量</translation></message>
   <message><source>Changed the quota of %1</source>
@@ -26570,12 +26602,8 @@
     <translation>关闭此窗口后继续观察</translation></message>
   <message><source>No cluster has alert rules.</source>
     <translation>没有集群设有告警规则。</translation></message>
-  <message><source>Samsa asks whether to keep watching when you close this window.</source>
-    <translation>关闭此窗口时，Samsa 会询问是否继续观察。</translation></message>
-  <message><source>Samsa keeps watching when this window is closed.</source>
-    <translation>关闭此窗口后，Samsa 会继续观察。</translation></message>
-  <message><source>Samsa stops watching when this window is closed.</source>
-    <translation>关闭此窗口后，Samsa 会停止观察。</translation></message>
+  <message><source>Samsa will ask when you close it.</source>
+    <translation>关闭窗口时，Samsa 会询问。</translation></message>
   <message><source>no rules</source>
     <translation>无规则</translation></message>
 </context>
@@ -27121,7 +27149,7 @@
 </context>
 <context>
   <name>ui::connect::ConfigForm</name>
-  <message><source>Enter this value again. Drafts keep no secrets.</source>
+  <message><source>Enter this value again. Secrets are not saved in drafts.</source>
     <translation>请重新输入此值。草稿不保存机密。</translation></message>
   <message><source>No setting matches.</source>
     <translation>没有匹配的配置。</translation></message>
@@ -27266,8 +27294,8 @@
     <translation>Connect</translation></message>
   <message><source>Connect %1</source>
     <translation>Connect %1</translation></message>
-  <message><source>≥ %1 failed</source>
-    <translation>≥ %1 个失败</translation></message>
+  <message><source>a Connect cluster has not answered</source>
+    <translation>有一个 Connect 集群未响应</translation></message>
 </context>
 <context>
   <name>ui::connect::ConnectorsPage</name>
@@ -27503,8 +27531,6 @@
     <translation>可能导致问题的消息</translation></message>
   <message><source>No lag has been measured yet</source>
     <translation>尚未测得积压</translation></message>
-  <message><source>No worker runs it or one of its tasks. If this outlasts a rebalance, a worker may have left.</source>
-    <translation>连接器或其某个任务没有 Worker 运行。如果再均衡结束后仍是如此，可能有 Worker 已离开。</translation></message>
   <message><source>Plugin</source>
     <translation>插件</translation></message>
   <message><source>Restart task %1</source>
@@ -27529,6 +27555,8 @@
     <translation>任务 %1</translation></message>
   <message><source>Tasks</source>
     <translation>任务</translation></message>
+  <message><source>The connector or one of its tasks has no worker. If this continues, a worker may have left.</source>
+    <translation>连接器或其某个任务没有 Worker。如果持续如此，可能有 Worker 已离开。</translation></message>
   <message><source>The failure could not be examined: %1</source>
     <translation>无法分析此故障：%1</translation></message>
   <message numerus="yes"><source>The sink has not committed %n message(s) before this one. A skip would pass over them too, and they may not have been delivered.</source>
@@ -27629,8 +27657,6 @@
     <translation>密码保存在保险库中。</translation></message>
   <message><source>Paste</source>
     <translation>粘贴</translation></message>
-  <message><source>Paste what you have, or fill in the form.</source>
-    <translation>粘贴手头的信息，或填写表单。</translation></message>
   <message><source>Remove…</source>
     <translation>移除…</translation></message>
   <message><source>Samsa has filled in the form. Paste again to replace it.</source>
@@ -28163,8 +28189,6 @@
     <translation>创建保险库</translation></message>
   <message><source>Creating…</source>
     <translation>正在创建…</translation></message>
-  <message><source>It encrypts your saved passwords and keys. If you forget it, you must enter them again.</source>
-    <translation>主密码用于加密已保存的密码和密钥。如果忘记主密码，就必须重新输入这些内容。</translation></message>
   <message><source>Master password</source>
     <translation>主密码</translation></message>
   <message><source>New password</source>
@@ -28173,6 +28197,8 @@
     <translation>保险库文件的旧副本仍可用旧密码打开。</translation></message>
   <message><source>Repeat</source>
     <translation>再次输入</translation></message>
+  <message><source>The master password encrypts your saved secrets. If you forget it, you must enter them again.</source>
+    <translation>主密码用于加密已保存的机密。如果忘记主密码，就必须重新输入这些机密。</translation></message>
   <message><source>The master password is not stored.</source>
     <translation>主密码不会被保存。</translation></message>
   <message><source>The passwords do not match.</source>
@@ -28229,8 +28255,6 @@
     <translation>1 条消息正在等待读取。</translation></message>
   <message><source>1 of them was sent again and failed again.</source>
     <translation>其中 1 条重新发送后再次失败。</translation></message>
-  <message><source>All were sent again and failed again.</source>
-    <translation>全部在重新发送后再次失败。</translation></message>
   <message><source>At least %1 messages</source>
     <translation>至少 %1 条消息</translation></message>
   <message><source>At least 1 message</source>
@@ -28249,6 +28273,8 @@
     <translation>1 条消息的结果未知。</translation></message>
   <message><source>The outcomes of %1 messages are unknown.</source>
     <translation>%1 条消息的结果未知。</translation></message>
+  <message><source>These were sent again and failed again.</source>
+    <translation>这些死信在重新发送后再次失败。</translation></message>
 </context>
 <context>
   <name>ui::deadletters::DeadLettersPage</name>
@@ -29079,12 +29105,6 @@
 </context>
 <context>
   <name>ui::groups::HappenedList</name>
-  <message><source>Loading…</source>
-    <translation>正在加载…</translation></message>
-  <message><source>No earlier problems.</source>
-    <translation>此前没有问题。</translation></message>
-  <message><source>Samsa has data for only a part of this period.</source>
-    <translation>Samsa 只有此时间段的部分数据。</translation></message>
   <message><source>Show %1 more</source>
     <translation>再显示 %1 个</translation></message>
   <message><source>Show fewer</source>
@@ -29462,6 +29482,8 @@
     <translation>实验室</translation></message>
   <message><source>Messages</source>
     <translation>消息</translation></message>
+  <message><source>No client has been checked yet.</source>
+    <translation>尚未检查任何客户端。</translation></message>
   <message><source>Nothing found since %1.</source>
     <translation>自 %1 起未发现问题。</translation></message>
   <message><source>Result</source>
@@ -29633,6 +29655,8 @@
     <translation>更多</translation></message>
   <message><source>Name</source>
     <translation>名称</translation></message>
+  <message><source>No client has been checked yet.</source>
+    <translation>尚未检查任何客户端。</translation></message>
   <message><source>No fault is active</source>
     <translation>没有生效中的故障</translation></message>
   <message><source>No problem found since %1.</source>
@@ -29703,6 +29727,8 @@
     <translation>模拟 Kafka</translation></message>
   <message><source>playing with seed %1</source>
     <translation>正以种子 %1 运行</translation></message>
+  <message><source>some brokers do not answer</source>
+    <translation>部分 Broker 无响应</translation></message>
   <message><source>such as 30m, 12h or 8d</source>
     <translation>例如 30m、12h 或 8d</translation></message>
 </context>
@@ -29722,8 +29748,6 @@
     <translation>所在 Broker</translation></message>
   <message><source>At request number</source>
     <translation>在第几个请求</translation></message>
-  <message><source>Be as slow and as strict as Kafka, so that no client's mistake stays hidden.</source>
-    <translation>与 Kafka 一样慢、一样严格，让客户端的错误都能暴露出来。</translation></message>
   <message><source>Behave like Kafka</source>
     <translation>模拟 Kafka 的行为</translation></message>
   <message><source>Between brokers</source>
@@ -29732,6 +29756,8 @@
     <translation>使磁盘故障</translation></message>
   <message><source>Broker</source>
     <translation>Broker</translation></message>
+  <message><source>Brokers are as slow and strict as Kafka's, which exposes bugs in clients.</source>
+    <translation>Broker 与 Kafka 的一样慢、一样严格，从而暴露客户端的缺陷。</translation></message>
   <message><source>Chance</source>
     <translation>概率</translation></message>
   <message><source>Choose the brokers or the client to cut off.</source>
@@ -29858,14 +29884,14 @@
     <translation>无法保存 %1：%2</translation></message>
   <message><source>Fault scripts (*.faults)</source>
     <translation>故障脚本 (*.faults)</translation></message>
+  <message><source>Injects faults until you heal them. A correct application survives all. The same seed repeats a run.</source>
+    <translation>持续注入故障，直到您将其修复。正确的应用能承受所有这些故障。使用相同的种子可重现一次运行。</translation></message>
   <message><source>It breaks brokers on purpose. Start a local cluster, and point your application at it.</source>
     <translation>实验室会故意破坏 Broker。请启动本地集群，并让应用连接到该集群。</translation></message>
   <message><source>Its data and snapshots are kept.</source>
     <translation>其数据和快照仍会保留。</translation></message>
   <message><source>Loading from %1</source>
     <translation>正在从 %1 加载</translation></message>
-  <message><source>Plays faults that a correct application survives, until you heal them. The same seed repeats a run.</source>
-    <translation>持续注入正确的应用应能承受的故障，直到您将其修复。使用相同的种子可重现一次运行。</translation></message>
   <message><source>Run chaos</source>
     <translation>运行混沌测试</translation></message>
   <message><source>Samsa keeps trying.</source>
@@ -30090,6 +30116,8 @@
     <translation>末尾偏移量</translation></message>
   <message><source>Leader epoch</source>
     <translation>Leader 纪元</translation></message>
+  <message><source>Look for new batches</source>
+    <translation>查找新批次</translation></message>
   <message><source>Modified</source>
     <translation>修改时间</translation></message>
   <message><source>Newest timestamp</source>
@@ -30130,7 +30158,7 @@
     <translation>此日志段在磁盘上还没有批次。</translation></message>
   <message><source>Topic</source>
     <translation>主题</translation></message>
-  <message><source>all up to %1</source>
+  <message><source>complete as of %1</source>
     <translation>截至 %1 的全部批次</translation></message>
   <message><source>damaged</source>
     <translation>已损坏</translation></message>
@@ -30173,8 +30201,8 @@
     <translation>事件类型</translation></message>
   <message><source>Last %1</source>
     <translation>最近 %1</translation></message>
-  <message><source>Nothing of this kind happened in this range.</source>
-    <translation>此范围内没有发生此类事件。</translation></message>
+  <message><source>No event matches in this period.</source>
+    <translation>此时间段内没有匹配的事件。</translation></message>
   <message><source>Queue</source>
     <translation>队列</translation></message>
   <message><source>Range of the timeline</source>
@@ -30270,8 +30298,6 @@
     <translation>正在加载…</translation></message>
   <message><source>No request matches the filter.</source>
     <translation>没有符合筛选条件的请求。</translation></message>
-  <message><source>Not captured</source>
-    <translation>未捕获</translation></message>
   <message><source>Out of date</source>
     <translation>已过时</translation></message>
   <message><source>Pause</source>
@@ -30466,8 +30492,8 @@
     <translation>起始端口</translation></message>
   <message><source>For Avro, Protobuf and JSON Schema, with Confluent's API.</source>
     <translation>用于 Avro、Protobuf 和 JSON Schema，兼容 Confluent 的 API。</translation></message>
-  <message><source>For containers and other machines. Each line has an address of this machine and the host name that clients use. 127.0.0.1 alone admits this machine's other users.</source>
-    <translation>供容器和其他机器使用。每行包含本机的一个地址和客户端所用的主机名。只写 127.0.0.1 则允许本机的其他用户连接。</translation></message>
+  <message><source>For containers and other machines. Each line has an address of this machine and the host name that clients use. To admit this machine's other users, enter only 127.0.0.1.</source>
+    <translation>供容器和其他机器使用。每行包含本机的一个地址和客户端所用的主机名。要允许本机的其他用户连接，只需输入 127.0.0.1。</translation></message>
   <message><source>Kafka directory</source>
     <translation>Kafka 目录</translation></message>
   <message><source>Keep running when Samsa is closed</source>
@@ -30548,8 +30574,6 @@
     <translation>还需复制 %1</translation></message>
   <message><source>%1 to go</source>
     <translation>剩余 %1</translation></message>
-  <message><source>%L1 unavailable</source>
-    <translation>%L1 个不可用</translation></message>
   <message numerus="yes"><source>%Ln leader(s) not preferred</source>
     <translation><numerusform>%Ln 个 Leader 非首选</numerusform></translation></message>
   <message numerus="yes"><source>%Ln partition(s) moving</source>
@@ -31490,8 +31514,8 @@
     <translation>统计所有消息，而不是样本</translation></message>
   <message><source>Fields</source>
     <translation>字段</translation></message>
-  <message><source>Formats, sizes and partitions</source>
-    <translation>格式、大小和分区</translation></message>
+  <message><source>Formats and sizes</source>
+    <translation>格式和大小</translation></message>
   <message><source>Messages over time</source>
     <translation>消息的时间分布</translation></message>
   <message><source>Most frequent values</source>
@@ -31683,8 +31707,6 @@
     <translation>未找到镜像</translation></message>
   <message><source>Nothing matches the filter.</source>
     <translation>没有符合筛选条件的内容。</translation></message>
-  <message><source>One may exist unseen, because %1.</source>
-    <translation>仍可能存在镜像。原因：%1。</translation></message>
   <message><source>Other cluster</source>
     <translation>另一个集群</translation></message>
   <message><source>Rewind later offsets that the group has here</source>
@@ -31701,6 +31723,8 @@
     <translation>该组将在 %1 上从其在 %2 上停止的位置继续。部分消息可能会被重复读取。</translation></message>
   <message><source>The source shows no topics.</source>
     <translation>源集群没有可见的主题。</translation></message>
+  <message><source>There may be a mirror that Samsa cannot see, because %1.</source>
+    <translation>可能存在 Samsa 看不到的镜像。原因：%1。</translation></message>
   <message><source>Topics</source>
     <translation>主题</translation></message>
   <message><source>all are on the target</source>
@@ -31773,8 +31797,6 @@
     <translation>Broker</translation></message>
   <message><source>Broker %1</source>
     <translation>Broker %1</translation></message>
-  <message><source>Broker %1 (%2)</source>
-    <translation>Broker %1（%2）</translation></message>
   <message><source>Broker %1 log</source>
     <translation>Broker %1 的日志</translation></message>
   <message><source>Brokers</source>
@@ -31791,8 +31813,6 @@
     <translation>强制终止</translation></message>
   <message><source>Kill broker %1</source>
     <translation>强制终止 Broker %1</translation></message>
-  <message><source>Largest</source>
-    <translation>最大</translation></message>
   <message><source>Leaders</source>
     <translation>Leader 数</translation></message>
   <message><source>Log</source>
@@ -32075,8 +32095,6 @@
     <translation>重启 Broker</translation></message>
   <message><source>Resume the broker</source>
     <translation>恢复 Broker</translation></message>
-  <message><source>Samsa's engine</source>
-    <translation>Samsa 引擎</translation></message>
   <message><source>Select a broker first</source>
     <translation>请先选择 Broker</translation></message>
   <message><source>Show broker log</source>
@@ -32397,12 +32415,20 @@
     <translation>，均没有键</translation></message>
   <message><source>File summary</source>
     <translation>文件摘要</translation></message>
+  <message><source>First messages</source>
+    <translation>前几条消息</translation></message>
   <message><source>JSON, CSV, lines of text, or the export of another tool.</source>
     <translation>JSON、CSV、文本行或其他工具的导出文件。</translation></message>
+  <message><source>Key</source>
+    <translation>键</translation></message>
   <message><source>Line %1: %2</source>
     <translation>第 %1 行：%2</translation></message>
   <message><source>Reading the file…</source>
     <translation>正在读取文件…</translation></message>
+  <message><source>There is no such file.</source>
+    <translation>该文件不存在。</translation></message>
+  <message><source>Value</source>
+    <translation>值</translation></message>
 </context>
 <context>
   <name>ui::replay::ImportPage</name>
@@ -32464,6 +32490,8 @@
     <translation>每个 JSON 值或每行数据一个值</translation></message>
   <message><source>One value per line</source>
     <translation>每行文本一个值</translation></message>
+  <message><source>Options</source>
+    <translation>选项</translation></message>
   <message><source>Partitioner</source>
     <translation>分区器</translation></message>
   <message><source>Protobuf type, optional</source>
@@ -32472,6 +32500,8 @@
     <translation>读取方式</translation></message>
   <message><source>Schemas</source>
     <translation>Schema</translation></message>
+  <message><source>Schemas and partitioner</source>
+    <translation>Schema 和分区器</translation></message>
   <message><source>Target</source>
     <translation>目标</translation></message>
   <message><source>The encoding of a file that has no byte order mark</source>
@@ -32731,7 +32761,7 @@
     <translation>请先选择一个风险项</translation></message>
   <message><source>Findings to show</source>
     <translation>要显示的风险项</translation></message>
-  <message><source>Fix the chosen finding</source>
+  <message><source>Fix the selected finding</source>
     <translation>修复所选风险项</translation></message>
   <message><source>Fix…</source>
     <translation>修复…</translation></message>
@@ -32859,6 +32889,8 @@
     <translation>版本 %1 新增</translation></message>
   <message><source>changed in %1</source>
     <translation>版本 %1 更改</translation></message>
+  <message><source>none (%1)</source>
+    <translation>无（%1）</translation></message>
   <message><source>optional</source>
     <translation>可选</translation></message>
   <message><source>required</source>
@@ -33122,10 +33154,10 @@
     <translation>Samsa 未能获取全部消费者组，因此可能还有其他组。</translation></message>
   <message><source>Update %1 from version %2 before producers switch.</source>
     <translation>请在生产者切换之前，将 %1 从版本 %2 升级。</translation></message>
-  <message><source>With either version, some messages are a risk for %1.</source>
-    <translation>无论使用哪个版本，都有部分消息会给 %1 带来风险。</translation></message>
-  <message><source>With version %2, older messages are a risk for %1.</source>
-    <translation>使用版本 %2 时，旧消息会给 %1 带来风险。</translation></message>
+  <message><source>With either version, %1 may fail to read some messages.</source>
+    <translation>无论使用哪个版本，%1 都可能无法读取部分消息。</translation></message>
+  <message><source>With version %2, %1 may fail to read older messages.</source>
+    <translation>使用版本 %2 时，%1 可能无法读取旧消息。</translation></message>
 </context>
 <context>
   <name>ui::schemas::SubjectView</name>
@@ -33816,6 +33848,8 @@
   <name>ui::shell::Sidebar</name>
   <message><source>%1 (pinned)</source>
     <translation>%1（已固定）</translation></message>
+  <message><source>%1 of %2</source><comment>listed topics</comment>
+    <translation>%1 / %2</translation></message>
   <message><source>%1 of %2 connected</source>
     <translation>已连接 %1/%2</translation></message>
   <message><source>%1 · production</source>
@@ -34102,8 +34136,6 @@
     <translation>自动</translation></message>
   <message><source>Choose a cluster</source>
     <translation>选择集群</translation></message>
-  <message><source>Choose a cluster to compare this one with.</source>
-    <translation>请选择要与此集群比较的集群。</translation></message>
   <message><source>Compare clusters</source>
     <translation>比较集群</translation></message>
   <message><source>Compare the clusters first</source>
@@ -34216,10 +34248,8 @@
     <translation>类型</translation></message>
   <message><source>Name</source>
     <translation>名称</translation></message>
-  <message><source>Promote back…</source>
-    <translation>反向推送…</translation></message>
-  <message><source>Promote…</source>
-    <translation>推送…</translation></message>
+  <message><source>Promote to %1…</source>
+    <translation>推送到 %1…</translation></message>
   <message><source>Schema</source>
     <translation>Schema</translation></message>
   <message><source>Source</source>
@@ -34383,10 +34413,10 @@
     <translation>不在文件中</translation></message>
   <message><source>Only a part of %1 can be exported</source>
     <translation>%1 只能部分导出</translation></message>
-  <message><source>Promoting a row gives %1 what %2 has.</source>
-    <translation>推送某一行后，%1 将获得 %2 上的对应内容。</translation></message>
   <message><source>Quota of %1</source>
     <translation>%1 的配额</translation></message>
+  <message><source>Quotas, users and broker settings are not compared.</source>
+    <translation>不比较配额、用户和 Broker 配置。</translation></message>
   <message><source>Schemas of %1</source>
     <translation>%1 的 Schema</translation></message>
   <message><source>Seed of %1</source>
@@ -34769,7 +34799,7 @@
     <translation>已选择</translation></message>
   <message><source>Selected period</source>
     <translation>所选时间段</translation></message>
-  <message><source>Some messages of the last minute are still unread.</source>
+  <message><source>Some messages from the last minute are still unread.</source>
     <translation>最近一分钟的部分消息尚未读取。</translation></message>
   <message><source>The list selects messages by timestamp, so it may show fewer.</source>
     <translation>列表按时间戳选取消息，因此显示的可能更少。</translation></message>
@@ -34898,8 +34928,6 @@
     <translation><numerusform>%Ln 个分区迁移中</numerusform></translation></message>
   <message numerus="yes"><source>%Ln pinned</source>
     <translation><numerusform>已固定 %Ln 个</numerusform></translation></message>
-  <message numerus="yes"><source>%Ln topic(s)</source>
-    <translation><numerusform>%Ln 个主题</numerusform></translation></message>
   <message numerus="yes"><source>%Ln topic(s) not visible</source>
     <translation><numerusform>%Ln 个主题不可见</numerusform></translation></message>
   <message><source>Activity</source>
