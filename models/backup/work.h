@@ -59,7 +59,7 @@ Result<void> inParallel(qsizetype count, int threads,
 /// Keeps other processes of this profile from the work that has this key. Busy if one of them has it.
 Result<platform::Descriptor> lockFor(const QString& name, const QString& key);
 
-/// "It takes about 12 MB before compression. Free space: 3 GB." Either number may be -1.
+/// "It takes about 12 MB. Free space: 3 GB." Either number may be -1.
 QString spaceSentence(qint64 bytes, qint64 freeBytes);
 /// "1,204 messages"
 QString messageCount(qint64 count);
