@@ -141,8 +141,8 @@ Result<Plan> EditConnector::plan(operations::Context& context) const {
     bool hasSecrets = false;
     for (const auto& setting : std::as_const(changed)) {
         const bool looksTheSame = before.value(setting) == after.value(setting);
-        plan.lines.append({setting, before.value(setting), after.value(setting),
-                           looksTheSame && hasMask(after.value(setting)) ? Text::tr("new secret") : QString()});
+        const QString note = looksTheSame && hasMask(after.value(setting)) ? Text::tr("new secret") : QString();
+        plan.lines.append(operations::essential({setting, before.value(setting), after.value(setting), note}));
         patch.insert(setting, after.contains(setting) ? QJsonValue(after.value(setting)) : QJsonValue());
         hasSecrets = hasSecrets || after.value(setting) != clear.after.value(setting);
         if (decided.set.contains(setting)) // It keeps its masks, so that the secrets are read again when it is applied.

@@ -188,7 +188,7 @@ Result<Plan> AlterQuota::plan(Context& context) const {
         const auto text = [&key](const std::optional<double>& value) {
             return value ? limitText(key, *value) : QString();
         };
-        plan.lines.append({key, text(before), text(after)});
+        plan.lines.append(operations::essential({key, text(before), text(after)}));
         facts.append(key + u'=' + exactLimit(before));
         decided.limits.insert(key, after);
         back.limits.insert(key, before);

@@ -70,6 +70,7 @@ private slots:
         const auto plan = rig.plan(EditConnector{{}, u"shop"_s, edited, {}, true});
         VERIFY_RESULT(plan);
         QCOMPARE(plan->lines.size(), 2);
+        QCOMPARE(plan->lines.first().weight, models::operations::PlanLine::Weight::Essential);
         QVERIFY(rig.apply(*plan).value().seen);
         auto wanted = original;
         wanted[u"database.url"_s].replace(u"ssl=true"_s, u"ssl=false"_s);
