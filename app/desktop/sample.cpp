@@ -34,21 +34,12 @@ bool hasOrders(const models::timeline::Timeline& timeline) {
 } // namespace
 
 QList<SampleStory> sampleStories(const QString& order) {
-    return {{u"search"_s,
-             Sample::tr("Find one order"),
-             {{}, u"trace"_s, {}, {{u"text"_s, order}, {u"do"_s, u"run"_s}}}},
-            {u"group"_s,
-             Sample::tr("See why a group is behind"),
-             {{}, u"groups"_s, kStuckSampleGroup, {}}},
-            {u"send"_s,
-             Sample::tr("Send a failed message again"),
-             {{}, u"deadletters"_s, u"orders"_s, {}}},
-            {u"topic"_s,
-             Sample::tr("Turn on compaction"),
-             {{}, u"topic-settings"_s, u"customers"_s, {}}},
-            {u"access"_s,
-             Sample::tr("Give someone read access"),
-             {{}, u"access"_s, {}, {{u"grant"_s, u"orders"_s}}}}};
+    return {
+        {u"search"_s, Sample::tr("Find one order"), {{}, u"trace"_s, {}, {{u"text"_s, order}, {u"do"_s, u"run"_s}}}},
+        {u"group"_s, Sample::tr("See why a group is behind"), {{}, u"groups"_s, kStuckSampleGroup, {}}},
+        {u"send"_s, Sample::tr("Send a failed message again"), {{}, u"deadletters"_s, u"orders"_s, {}}},
+        {u"topic"_s, Sample::tr("Turn on compaction"), {{}, u"topic-settings"_s, u"customers"_s, {}}},
+        {u"access"_s, Sample::tr("Give someone read access"), {{}, u"access"_s, {}, {{u"grant"_s, u"orders"_s}}}}};
 }
 
 Sample::Sample(Services& services, ui::shell::MainWindow& main, ui::shell::WindowState& state)

@@ -34,9 +34,9 @@ struct Node {
     bool isSource = false; ///< It brings messages into the cluster and reads none.
     double rate = -1;      ///< The messages per second that a topic receives. Negative if that is unknown.
     Figure lag = {};
-    QString group = {};          ///< The consumer group that is folded into it.
-    QString connectCluster = {}; ///< Of a connector.
-    QStringList folded = {};     ///< An application's internal topics.
+    QString group = {};              ///< The consumer group that is folded into it.
+    QString connectCluster = {};     ///< Of a connector.
+    QStringList folded = {};         ///< An application's internal topics.
     QStringList troubledTopics = {}; ///< Those that a reader's problem concerns. If it is empty, all of them.
 
     [[nodiscard]] bool isTopic() const { return kind == NodeKind::Topic || kind == NodeKind::DeadLetters; }

@@ -182,8 +182,8 @@ Result<std::unique_ptr<Source>> FileSource::open(const QString& path, const File
 }
 
 Result<void> FileSource::assign(const QList<Start>& starts) {
-    d->units = std::make_unique<formats::ImportUnits>(d->path, d->format.textEncoding, d->format.framing,
-                                                      d->format.separator);
+    d->units =
+        std::make_unique<formats::ImportUnits>(d->path, d->format.textEncoding, d->format.framing, d->format.separator);
     d->places.clear();
     if (!d->units->open())
         return unreadable(d->path, d->units->error());

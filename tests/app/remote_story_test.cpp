@@ -300,7 +300,9 @@ class RemoteStoryTest : public QObject, tests::StoryHands {
         goTo(u"overview"_s, u"overview"_s);
         EXPECT(u"it is connected again"_s, sight.says(u"^All 3 are up, and every replica is in sync"_s), 60'000);
         askImport(u"0"_s, u"^Continue$"_s);
-        EXPECT(u"the rest has arrived"_s, sight.says(u"^[\\d,]+ messages arrived"_s) && sight.says(u"Each arrived once|None is missing"_s), 60'000);
+        EXPECT(u"the rest has arrived"_s,
+               sight.says(u"^[\\d,]+ messages arrived"_s) && sight.says(u"Each arrived once|None is missing"_s),
+               60'000);
         const bool once = m_desktop->look().says(u"Each arrived once"_s);
         QFile mine(m_desktop->home() + u"/mine.properties"_s);
         QVERIFY(mine.open(QIODevice::WriteOnly));

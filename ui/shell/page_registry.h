@@ -43,7 +43,7 @@ struct SubTab {
 struct TopicLink {
     QString text = {}; ///< "Give access…"
     bool isButton = false;
-    QString viewKey = {}; ///< The key of the view that names the topic. If it is empty, the Location's name does.
+    QString viewKey = {};     ///< The key of the view that names the topic. If it is empty, the Location's name does.
     bool isUnderMore = false; ///< The button is an entry of the header's More.
 };
 

@@ -14,9 +14,9 @@ struct Piece {
     QString value = {}; ///< The text, the icon's name or the cluster's key.
     QColor color = {};
     theme::Face face = theme::Face::Text;
-    int size = 0;      ///< The width of anything but text.
-    int yields = 0;    ///< Where room is short, the text with the highest number is cut first. 0 is never cut.
-    double share = -1; ///< The progress, or -1 if it is unknown.
+    int size = 0;           ///< The width of anything but text.
+    int yields = 0;         ///< Where room is short, the text with the highest number is cut first. 0 is never cut.
+    double share = -1;      ///< The progress, or -1 if it is unknown.
     bool isDoubted = false; ///< The text gets the dotted line. Its owner gives the reason.
 
     static Piece text(const QString& text, theme::Face face, const QColor& color, int yields = 0) {

@@ -1,6 +1,7 @@
 #pragma once
 // Disks that lose or change what was synced. Only one is damaged at a time, and only where
-// docs/developers/guarantees.md promises that nothing is lost: another replica must be known to have all committed records.
+// docs/developers/guarantees.md promises that nothing is lost: another replica must be known to have all committed
+// records.
 
 #include "tests/simulation/swarm/client.h"
 #include "tests/simulation/swarm/lab.h"
