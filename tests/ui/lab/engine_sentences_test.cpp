@@ -207,7 +207,7 @@ private slots:
         QString known;
         for (const auto& each : templates())
             known += runsOf(QString::fromUtf8(each.text.source)).join(u'|') + u'|';
-        // The window never shows these: they are for commands, for other programs, or comments in a script.
+        // These are not translated: they are for commands or other programs, comments in a script, or a record's dump.
         const QRegularExpression notShown(
             u"^# |^'(words|id|on|text|pid)' must|sent too few requests|cannot name a service|already a service|the "
             u"seed must|JSON object|is "
@@ -215,7 +215,7 @@ private slots:
             "^its time did not|^nothing matched|^no client sent|did not become stable|^key \\{\\} value|"
             "a fork has the shape|a fork needs Samsa|^has --|^is not secure|does not name a snapshot|no rewind has "
             "been|"
-            "create a directory in|no node to restore|this broker has no replica"_s);
+            "create a directory in|no node to restore|this broker has no replica|^ConfigRecord"_s);
         for (const QString& literal : literalsOf(kWholeFiles))
             for (const QString& run : runsOf(literal))
                 if (literal.contains(u' ') && !known.contains(run) && !literal.contains(notShown))

@@ -256,7 +256,7 @@ private slots:
             return names.join(u", ");
         };
         QCOMPARE(inputs(), u"Request, Client ID, Ends after, Number of hits"_s);
-        QVERIFY(says(u"as strict as Kafka"_s));
+        QVERIFY(says(u"as slow and strict as Kafka"_s));
         for (auto* button : dialog->findChildren<QAbstractButton*>())
             if (button->text() == u"More options")
                 button->click();

@@ -81,10 +81,10 @@ private slots:
             QTest::mouseClick(list()->viewport(), Qt::LeftButton, keys,
                               list()->visualRect(list()->model()->index(0, column)).center());
         };
-        click(models::topics::TopicTableModel::StateColumn, Qt::ControlModifier);
+        click(models::topics::TopicTableModel::PartitionsColumn, Qt::ControlModifier);
         click(models::topics::TopicTableModel::NameColumn, Qt::ShiftModifier);
         QVERIFY(m_context->went.isEmpty());
-        click(models::topics::TopicTableModel::StateColumn, {});
+        click(models::topics::TopicTableModel::PartitionsColumn, {});
         QCOMPARE(m_context->went.toText(), u"samsa:payments/messages/orders"_s);
     }
 
