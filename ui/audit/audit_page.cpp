@@ -20,8 +20,6 @@
 #include "ui/widgets/table_view.h"
 
 #include <QDateTime>
-#include <QHeaderView>
-#include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <QMenu>
@@ -38,7 +36,8 @@ namespace {
 
 constexpr qint64 kHourMs = 3'600'000;
 const auto kHere = u"audit"_s;
-const auto kColumnsKey = u"table"_s;
+// The former key, "table", also recorded columns as hidden that the user had never hidden.
+const auto kColumnsKey = u"columns"_s;
 
 QString commandOf(const AuditEntry& entry) {
     return entry.samsaCommand.isEmpty() ? entry.command : entry.samsaCommand;
@@ -127,6 +126,8 @@ void AuditPage::makeList(QWidget* parent) {
                                {u"target"_s, 200},
                                {u"principal"_s, 110}},
                               u"change"_s);
+    m_table->setNarrow({{u"time"_s, 170}, {u"actor"_s, 64}, {u"change"_s, 300}, {u"cluster"_s, 70}},
+                       {u"detail"_s, u"principal"_s, u"actor"_s});
     m_table->setCellStyle([](const QModelIndex& index) {
         widgets::CellStyle look{.face = theme::Face::Text};
         const QString state = index.data(models::StateRole).toString();
@@ -219,7 +220,6 @@ void AuditPage::open(const shell::Location& place) {
     m_place = question;
     if (const auto state = context().state({{}, kHere, {}, {}}, kColumnsKey).toByteArray(); !state.isEmpty())
         m_table->restoreState(QJsonDocument::fromJson(state).object());
-    m_suggestedHidden.clear();
     showUsefulColumns();
     if (other) {
         m_search->setText(place.view.value(u"filter"_s));
@@ -334,22 +334,12 @@ bool AuditPage::isFiltered() const {
 }
 
 /// Hides the outcome while every change has simply succeeded, and the cluster while only one is listed.
-/// It acts only when that changes, and leaves alone a column that the user has asked for.
 void AuditPage::showUsefulColumns() {
     const auto isPlain = [](const AuditEntry& entry) {
         return entry.outcome == models::audit::Outcome::Done && entry.undoneBy == 0 && !entry.continues;
     };
-    const QJsonArray columns = m_table->saveState().value(u"columns").toArray();
-    const auto suggest = [&](int column, bool isHidden) {
-        const bool isChosen = columns.at(m_table->horizontalHeader()->visualIndex(column))[u"kept"].toBool();
-        if (std::exchange(m_suggestedHidden[column], isHidden) != isHidden && !isChosen)
-            m_table->setColumnHidden(column, isHidden);
-    };
-    suggest(AuditTableModel::OutcomeColumn, std::ranges::all_of(m_model->rows(), isPlain));
-    suggest(AuditTableModel::ClusterColumn, !m_model->query().clusterKey.isEmpty());
-    // This also shares the width among the columns that are left.
-    m_table->setNarrow({{u"time"_s, 170}, {u"actor"_s, 64}, {u"change"_s, 300}, {u"cluster"_s, 70}},
-                       {u"detail"_s, u"principal"_s, u"actor"_s});
+    m_table->setColumnUseful(AuditTableModel::OutcomeColumn, !std::ranges::all_of(m_model->rows(), isPlain));
+    m_table->setColumnUseful(AuditTableModel::ClusterColumn, m_model->query().clusterKey.isEmpty());
 }
 
 void AuditPage::refresh() {

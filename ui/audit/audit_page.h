@@ -9,9 +9,7 @@
 #include "ui/changes/list_state.h"
 #include "ui/shell/page.h"
 
-#include <QHash>
 #include <QPointer>
-#include <optional>
 
 class QComboBox;
 class QTimer;
@@ -101,7 +99,6 @@ private:
     QString m_entryOfPlace; ///< It is selected when the answer arrives.
     bool m_asked = false;   ///< another question, whose answer has not come yet
     changes::ListState m_listState;
-    QHash<int, std::optional<bool>> m_suggestedHidden; ///< By column: what showUsefulColumns() last decided.
 };
 
 } // namespace ui::audit

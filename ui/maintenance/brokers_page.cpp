@@ -244,12 +244,9 @@ void BrokersPage::showAnswer(const models::operations::Answer& answer) {
 
 void BrokersPage::setContent(const Content& content) {
     constexpr int kRackColumn = 2;
-    const auto lacksRacks = [](const Content& of) {
-        return !of.report.brokers.isEmpty() &&
-               std::ranges::all_of(of.report.brokers, [](const auto& each) { return each.node.rack.isEmpty(); });
-    };
-    if (lacksRacks(content) != lacksRacks(m_content))
-        m_brokers->setColumnHidden(kRackColumn, lacksRacks(content));
+    const auto hasRack = [](const auto& each) { return !each.node.rack.isEmpty(); };
+    m_brokers->setColumnUseful(kRackColumn, content.report.brokers.isEmpty() ||
+                                                std::ranges::any_of(content.report.brokers, hasRack));
     m_content = content;
     const auto& report = content.report;
     m_brokers->setRows(brokerTable(report, cluster()->brokers().data.get()));

@@ -47,6 +47,34 @@ void TableView::setNarrow(const QHash<QString, int>& least, const QStringList& g
     fitColumns();
 }
 
+void TableView::setColumnUseful(int column, bool isUseful) {
+    const bool wasUseful = !m_useless.contains(column);
+    if (isUseful == wasUseful)
+        return;
+    if (isUseful) {
+        m_useless.remove(column);
+        if (m_idle.remove(column))
+            setColumnHidden(column, false);
+    } else {
+        m_useless.insert(column);
+        hideUselessColumns();
+    }
+    m_measured = -1;
+    measureTexts();
+    fitColumns();
+    if (!m_words.isEmpty())
+        setFilterText(m_words);
+}
+
+void TableView::hideUselessColumns() {
+    for (const int column : shownColumns())
+        if (m_useless.contains(column) && !m_kept.contains(columnId(column))) {
+            m_away.remove(column);
+            m_idle.insert(column);
+            setColumnHidden(column, true);
+        }
+}
+
 /// Measures the rows in sight, and the longest text of each column if the number of rows has changed.
 void TableView::measureTexts() {
     const auto* rows = source();
@@ -180,6 +208,9 @@ void TableView::fitColumns() {
     if (stretched >= 0 && !columns.contains(stretched)) // names have what is left, then
         stretched = m_sized ? -1 : columns.value(0, -1);
     if (!m_sized) {
+        const auto stretches = [this](int column) { return columnId(column) == m_stretch; };
+        if (!columns.isEmpty() && std::any_of(m_idle.cbegin(), m_idle.cend(), stretches))
+            stretched = columns.last();
         widenTextColumns(columns, wanted, least, stretched);
     } else if (stretched >= 0) {
         int room = widthForColumns();

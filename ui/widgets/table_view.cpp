@@ -125,6 +125,8 @@ QStringList TableView::keysNearViewport() const {
 void TableView::setSource(QAbstractItemModel* source) {
     m_restoring = true;
     m_away.clear();
+    m_useless.clear();
+    m_idle.clear();
     m_texts.clear();
     m_measured = -1;
     m_rows->setSourceModel(source);
@@ -266,6 +268,7 @@ void TableView::showColumnChooser(const QPoint& at) {
         [this, columns](int position, bool on) {
             // Who wants to see it sees it, in a narrow window too.
             m_away.remove(columns[position]);
+            m_idle.remove(columns[position]);
             if (on)
                 m_kept.insert(columnId(columns[position]));
             setColumnHidden(columns[position], !on);
@@ -282,6 +285,8 @@ void TableView::showColumnChooser(const QPoint& at) {
                 const QVariant shown = m_rows->headerData(column, Qt::Horizontal, models::SnapshotTableModelBase::ShownAtFirstRole);
                 setColumnHidden(column, shown.isValid() && !shown.toBool());
             }
+            m_idle.clear();
+            hideUselessColumns();
             m_restoring = false;
             setInitialWidths(m_initialWidths, m_stretch);
             emit stateChanged();
@@ -293,7 +298,8 @@ QJsonObject TableView::saveState() const {
     QJsonArray columns;
     for (int visual = 0; visual < horizontalHeader()->count(); ++visual) {
         const int column = horizontalHeader()->logicalIndex(visual);
-        QJsonObject one{{QStringLiteral("id"), columnId(column)}, {QStringLiteral("hidden"), isColumnHidden(column) && !m_away.contains(column)}};
+        const bool staysHidden = isColumnHidden(column) && !m_away.contains(column) && !m_idle.contains(column);
+        QJsonObject one{{QStringLiteral("id"), columnId(column)}, {QStringLiteral("hidden"), staysHidden}};
         if (m_sized && !isColumnHidden(column) && columnId(column) != m_stretch)
             one.insert(QStringLiteral("width"), columnWidth(column));
         if (m_kept.contains(columnId(column)))
@@ -322,6 +328,7 @@ void TableView::restoreState(const QJsonObject& state) {
         if (column < 0)
             continue;
         horizontalHeader()->moveSection(horizontalHeader()->visualIndex(column), visual++);
+        m_idle.remove(column);
         setColumnHidden(column, one.value(QStringLiteral("hidden")).toBool());
         if (one.value(QStringLiteral("kept")).toBool())
             m_kept.insert(columnId(column));
@@ -331,6 +338,7 @@ void TableView::restoreState(const QJsonObject& state) {
             m_sized = true;
         }
     }
+    hideUselessColumns();
     const int sorted = byId.value(state.value(QStringLiteral("sort")).toString(), 0);
     sortByColumn(sorted, state.value(QStringLiteral("descending")).toBool() ? Qt::DescendingOrder : Qt::AscendingOrder);
     m_restoring = false;

@@ -80,6 +80,9 @@ public:
     /// enough, those of `goFirst` go, in this order, until there is room again; they are still filtered by, copied and
     /// exported. A button at the end of the header counts them, and opens the menu of columns.
     void setNarrow(const QHash<QString, int>& least, const QStringList& goFirst);
+    /// Hides a column while it has nothing to say. That is not saved, and a column that the user has shown or hidden
+    /// stays so.
+    void setColumnUseful(int column, bool isUseful);
     /// Texts over an empty table: "No topics yet."
     void setEmptyText(const QString& text);
     [[nodiscard]] const QString& emptyText() const { return m_emptyText; }
@@ -138,6 +141,7 @@ private:
     void fitColumns();
     [[nodiscard]] int titleWidth(int column) const;
     void hideColumnsWithoutRoom(const QHash<int, int>& widths);
+    void hideUselessColumns();
     void updateMoreButton();
     [[nodiscard]] int moreButtonWidth() const;
     [[nodiscard]] int widthForColumns() const;
@@ -157,6 +161,8 @@ private:
     QStringList m_goFirst;
     QSet<int> m_away; ///< columns that there is no room for now
     QSet<QString> m_kept; ///< The user has chosen these columns, so they stay in a narrow window.
+    QSet<int> m_useless;  ///< columns that have nothing to say now
+    QSet<int> m_idle;     ///< those of `m_useless` that are hidden for no other reason
     QString m_stretch;
     QHash<int, int> m_texts; ///< of columns of words: how wide the longest one is
     int m_measured = -1;     ///< rows there were when that was measured

@@ -321,6 +321,28 @@ private slots:
         }
     }
 
+    void aColumnWithNothingToSayIsHiddenUnlessTheUserHasChosen() {
+        const auto before = m_view->saveState();
+        m_view->setColumnUseful(1, false);
+        QVERIFY(m_view->isColumnHidden(1));
+        QCOMPARE(m_view->saveState(), before);
+        m_view->restoreState(before);
+        QVERIFY(m_view->isColumnHidden(1));
+        m_view->setColumnUseful(1, true);
+        QVERIFY(!m_view->isColumnHidden(1));
+
+        for (const bool isHidden : {true, false}) {
+            const QJsonObject choice{{QStringLiteral("id"), QStringLiteral("count")},
+                                     {QStringLiteral("hidden"), isHidden},
+                                     {QStringLiteral("kept"), !isHidden}};
+            m_view->restoreState({{QStringLiteral("version"), 1}, {QStringLiteral("columns"), QJsonArray{choice}}});
+            for (const bool isUseful : {false, true}) {
+                m_view->setColumnUseful(1, isUseful);
+                QCOMPARE(m_view->isColumnHidden(1), isHidden);
+            }
+        }
+    }
+
     void remembersItsColumns() {
         m_view->setColumnHidden(2, false);
         m_view->horizontalHeader()->moveSection(1, 0);
