@@ -48,6 +48,15 @@ QString noMatchText(const Listing& listing) {
     return sentences.join(u' ');
 }
 
+void showUsefulColumns(widgets::TableView& table, const QList<ListedRow>& rows) {
+    const bool isAnySent =
+        std::ranges::any_of(rows, [](const ListedRow& row) { return static_cast<bool>(row.message->resend); });
+    const bool hasNote = std::ranges::any_of(rows, [](const ListedRow& row) { return !row.note.isEmpty(); });
+    table.setColumnUseful(LetterTable::SenderColumn, isAnySent);
+    table.setColumnUseful(LetterTable::SentColumn, isAnySent);
+    table.setColumnUseful(LetterTable::NoteColumn, isAnySent || hasNote);
+}
+
 } // namespace
 
 LetterList::LetterList(QAction* send, QAction* ticket, QAction* include, QWidget* parent)
@@ -136,6 +145,8 @@ void LetterList::makeTable(QWidget* parent) {
         }
         return look;
     });
+    showUsefulColumns(*m_table, {});
+    connect(m_rows, &LetterTable::rowsUpdated, this, [this] { showUsefulColumns(*m_table, m_rows->rows()); });
     connect(m_table, &TickTable::tickRequested, this, &LetterList::tickRows);
     connect(m_table, &TickTable::tickAllRequested, this, &LetterList::tickAll);
     connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this, &LetterList::selectionChanged);

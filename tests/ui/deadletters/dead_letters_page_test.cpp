@@ -254,6 +254,8 @@ private slots:
         for (const int column : {CauseTable::WaitingColumn, CauseTable::ReadColumn, CauseTable::FailedAgainColumn})
             QTRY_VERIFY(desk.causes()->isColumnHidden(column));
         QCOMPARE(letters->model()->rowCount(), 3);
+        for (const int column : {LetterTable::SenderColumn, LetterTable::SentColumn, LetterTable::NoteColumn})
+            QVERIFY(letters->isColumnHidden(column));
         QCOMPARE(desk.cell(u"o-1"_s, LetterTable::FromOffsetColumn), u"41"_s);
         const QStringList exported = letters->textOf(TableView::Format::Csv, false).section(u'\n', 1, 1).split(u',');
         QVERIFY2(QDateTime::fromString(exported[1], Qt::ISODateWithMs).isValid(), qPrintable(exported.join(u'|')));
@@ -405,6 +407,8 @@ private slots:
         VERIFY_AT(desk, desk.press(u"Try 10 first"_s) && desk.comesToSay(u"10 messages are waiting for billing."_s));
         QTRY_COMPARE_WITH_TIMEOUT(desk.cell(u"o-0"_s, LetterTable::OutcomeColumn), u"Waiting"_s, kWaitMs);
         QCOMPARE(desk.cell(u"o-0"_s, LetterTable::SenderColumn), u"you"_s);
+        // The header of an export also names the columns that do not fit beside the result.
+        QTRY_VERIFY(desk.letters()->textOf(TableView::Format::Tsv, false).contains(u"Sent by\tWhen\tNote"));
 
         // The group reads all ten, and rejects nine of them. Nobody presses F5.
         auto messages = contentOf(u"paid"_s);
