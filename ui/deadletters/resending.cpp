@@ -163,10 +163,16 @@ void Resending::send() {
     if (m_stage != Stage::Planned)
         return;
     m_leftOut = leftOutByPlan();
-    m_task = sending::startReplayTask(m_cluster.changes, withHarmsAllowed(*m_plan), m_context, [self = QPointer(this)] {
+    const QPointer<Resending> self(this);
+    const auto takeItsEnd = [self] {
         if (self)
             self->takeEnd();
-    });
+    };
+    const auto isShown = [self](const sending::ReplayTask& run) {
+        const auto* page = self ? qobject_cast<QWidget*>(self->parent()) : nullptr;
+        return page != nullptr && page->isVisible() && self->stage() == Stage::Ended && self->task() == &run;
+    };
+    m_task = sending::startReplayTask(m_cluster.changes, withHarmsAllowed(*m_plan), m_context, takeItsEnd, isShown);
     enter(Stage::Running);
 }
 

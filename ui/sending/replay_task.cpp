@@ -143,7 +143,8 @@ QString ReplayTask::text() const {
 
 std::shared_ptr<ReplayTask> startReplayTask(models::changes::ChangeService* service,
                                             const models::operations::Plan& plan, shell::PageContext& context,
-                                            const std::function<void()>& ended) {
+                                            const std::function<void()>& ended,
+                                            const std::function<bool(const ReplayTask&)>& isShown) {
     auto task =
         std::make_shared<ReplayTask>(plan, plan.change.as<models::replay::SendMessages>()->progress, std::nullopt);
     service->apply(plan, service, [task, ended](const models::Result<models::changes::Applied>& outcome) {
@@ -151,11 +152,14 @@ std::shared_ptr<ReplayTask> startReplayTask(models::changes::ChangeService* serv
         if (ended)
             ended();
     });
-    const auto progress = [task, guard = QPointer(service)] {
+    const auto progress = [task, isShown, guard = QPointer(service)] {
         if (!guard && !task->outcome)
             task->outcome = models::fail(models::ErrorCode::Unreachable, task->plan.title,
                                          TaskText::tr("its connection was removed"));
-        return statusOf(*task);
+        auto status = statusOf(*task);
+        if (status.finished && isShown && isShown(*task))
+            status.outcome.text.clear();
+        return status;
     };
     context.addTask({service->clusterKey(), plan.title, progress, [task] { task->context->control.stop(); }});
     return task;

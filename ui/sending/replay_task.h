@@ -27,8 +27,10 @@ struct ReplayTask {
 QString deliveryText(const models::replay::Report& report);
 
 /// `ended` is called after the outcome is set, unless the service is gone by then.
+/// The window announces the outcome, unless `isShown` says that the user already sees it.
 std::shared_ptr<ReplayTask> startReplayTask(models::changes::ChangeService* service,
                                             const models::operations::Plan& plan, shell::PageContext& context,
-                                            const std::function<void()>& ended = {});
+                                            const std::function<void()>& ended = {},
+                                            const std::function<bool(const ReplayTask&)>& isShown = {});
 
 } // namespace ui::sending

@@ -506,6 +506,13 @@ private slots:
         for (const auto& message : contentOf(u"shipped"_s).sliced(3))
             keys << *message.key;
         QCOMPARE(keys, (QByteArrayList{"o-0", "o-0", "o-1"}));
+
+        // The window announces the result only if the page does not show it.
+        QVERIFY(!desk.context.tasks.isEmpty());
+        const auto progress = desk.context.tasks.last().progress;
+        QVERIFY(progress().finished && progress().outcome.text.isEmpty());
+        desk.page->hide();
+        QVERIFY(!progress().outcome.text.isEmpty());
     }
 
     void anOpenPlanDropsWhatAColleagueSends() {
