@@ -318,9 +318,11 @@ void Inspector::fillTree(const Readings& readings) {
         return item;
     };
     const QByteArray bytes = record.value.value_or(QByteArray());
-    auto* value = section(tr("Value"), "value",
-                          record.value ? QStringLiteral("%1, %2").arg(readValue->title(), format::bytes(bytes.size()))
-                                       : tr("null (tombstone)"));
+    // The decoder's button already names the format.
+    const QString reading = readValue->title(), size = format::bytes(bytes.size());
+    const QString about =
+        reading == serdes::formatName(readValue->format) ? size : QStringLiteral("%1, %2").arg(reading, size);
+    auto* value = section(tr("Value"), "value", record.value ? about : tr("null (tombstone)"));
     if (record.value) {
         value->setData(0, WholeRole, bytes);
         m_items->add(value, readValue, bytes, false);
@@ -342,6 +344,7 @@ void Inspector::fillTree(const Readings& readings) {
     m_key->setText(keyHasFields                ? keyParts.join(QStringLiteral(", "))
                    : record.key || record.mask ? key->text(1)
                                                : tr("no key"));
+    key->setHidden(!record.key && !record.mask); // A key keeps its row, which offers to find, trace, copy and mask it.
     auto* headers = section(tr("Headers"), "headers", QString::number(record.headers.size()));
     for (const auto& header : record.headers) {
         auto* item = new QTreeWidgetItem(

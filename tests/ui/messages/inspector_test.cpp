@@ -81,6 +81,16 @@ private slots:
         m_inspector->show(&message);
         QCOMPARE(field(u"total"_qs)->text(1), u"612"_qs);
         QVERIFY(decoder()->text().startsWith(u"JSON"_qs));
+        QCOMPARE(field(u"Value"_s)->text(1), u"13 B"_s);
+    }
+
+    void aMissingKeyHasNoRow() {
+        auto message = record("{}");
+        m_inspector->show(&message);
+        QVERIFY(!field(u"Key"_s)->isHidden());
+        message.key.reset();
+        m_inspector->show(&message);
+        QVERIFY(field(u"Key"_s)->isHidden());
     }
 
     /// A schema file is chosen for the topic: fields, list and what is kept follow.
