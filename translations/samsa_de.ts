@@ -32889,8 +32889,6 @@
     <translation>neu in %1</translation></message>
   <message><source>changed in %1</source>
     <translation>geändert in %1</translation></message>
-  <message><source>none (%1)</source>
-    <translation>keiner (%1)</translation></message>
   <message><source>optional</source>
     <translation>optional</translation></message>
   <message><source>required</source>

@@ -32889,8 +32889,6 @@
     <translation>版本 %1 新增</translation></message>
   <message><source>changed in %1</source>
     <translation>版本 %1 更改</translation></message>
-  <message><source>none (%1)</source>
-    <translation>无（%1）</translation></message>
   <message><source>optional</source>
     <translation>可选</translation></message>
   <message><source>required</source>

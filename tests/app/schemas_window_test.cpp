@@ -27,7 +27,9 @@ private slots:
 
             tests::CountingUser user(rig.desk());
             rig.main().go({cluster, u"schemas"_s, {}, {}});
-            user.row("Fields", u"channel.*WEB, SHOP.*required"_s);
+            user.row("Fields", u"channel.*WEB, SHOP"_s);
+            // The only field is required and has no default.
+            QVERIFY(rig.find<ui::widgets::TableView>(u"Fields"_s)->isColumnHidden(2));
             QVERIFY(rig.find<ui::widgets::TableView>(u"Fields"_s)->isColumnHidden(4)); // Every field is in version 1.
             user.row("Versions", u"First version.*50"_s);
             user.row("Used by", u"billing.*Reads orders"_s);

@@ -33,10 +33,13 @@ Cell ageCell(const FieldRow& field) {
 }
 
 Cell defaultCell(const FieldRow& field) {
-    const QString need = field.isRequired ? FieldsCard::tr("required") : FieldsCard::tr("optional");
-    if (!field.defaultValue)
-        return {FieldsCard::tr("none (%1)").arg(need), theme::Face::Small, theme::Ink::Secondary};
-    return {.text = *field.defaultValue, .face = theme::Face::Mono, .note = field.isRequired ? need : QString()};
+    if (field.defaultValue)
+        return {.text = *field.defaultValue,
+                .face = theme::Face::Mono,
+                .note = field.isRequired ? FieldsCard::tr("required") : QString()};
+    if (field.isRequired)
+        return {};
+    return {FieldsCard::tr("optional"), theme::Face::Small, theme::Ink::Secondary};
 }
 
 } // namespace
