@@ -16,7 +16,6 @@ namespace ui::compose {
 namespace {
 
 constexpr int kValueHeightMin = 120;
-constexpr int kChoiceColumnWidth = 100;
 constexpr qsizetype kChangesShown = 5;
 
 /// "JSON, 7 B", or an empty string while the value is not known.
@@ -39,6 +38,7 @@ ContentForm::ContentForm(Composer* composer, KeyWatch* keyWatch, QAction* fill, 
     , m_composer(composer)
     , m_keyWatch(keyWatch)
     , m_value(new QRadioButton(tr("Value"), this)) {
+    m_tombstone = new QRadioButton(tr("Tombstone"), this);
     auto* formats = new FormatChoice(composer, false, this);
     m_fill = (new widgets::Button(fill, theme::ButtonKind::Quiet, this))->small();
     auto* formatButton = (new widgets::Button(format, theme::ButtonKind::Quiet, this))->small();
@@ -47,34 +47,31 @@ ContentForm::ContentForm(Composer* composer, KeyWatch* keyWatch, QAction* fill, 
     m_changes = new widgets::PlainLabel({}, this, theme::Face::Mono);
     m_changes->setAccessibleName(tr("Changes to the message"));
     m_changes->setWordWrap(true);
-    m_tombstone = new QRadioButton(tr("Tombstone"), this);
     m_effect = (new widgets::PlainLabel({}, this, theme::Face::Text, theme::Ink::Secondary))->shrinkable();
     m_effect->setObjectName(u"tombstoneEffect"_s);
     m_check = fieldNote(u"valueCheck"_s, this);
     m_valueWidgets = {formats, formatButton, m_editor, m_check};
-    for (auto* choice : {m_value, m_tombstone})
-        choice->setMinimumWidth(std::max(choice->sizeHint().width(), kChoiceColumnWidth));
 
-    auto* top = fieldRow();
-    top->addStrut(theme::scaled(this, theme::kFieldHeight));
-    top->addWidget(m_value);
-    top->addWidget(formats);
-    top->addStretch(1);
-    top->addWidget(m_fill);
-    top->addWidget(formatButton);
-    auto* bottom = fieldRow();
-    bottom->addStrut(theme::scaled(this, theme::kControlHeight));
-    bottom->addWidget(m_tombstone);
-    bottom->addWidget(m_effect);
-    bottom->addStretch(1);
-    bottom->addWidget(m_check);
+    auto* choices = fieldRow();
+    choices->addStrut(theme::scaled(this, theme::kControlHeight));
+    choices->addWidget(m_value);
+    choices->addWidget(m_tombstone);
+    choices->addWidget(m_effect);
+    choices->addStretch(1);
+    auto* tools = fieldRow();
+    tools->addStrut(theme::scaled(this, theme::kFieldHeight));
+    tools->addWidget(formats);
+    tools->addWidget(m_check);
+    tools->addStretch(1);
+    tools->addWidget(m_fill);
+    tools->addWidget(formatButton);
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins({});
     column->setSpacing(theme::kGap);
-    column->addLayout(top);
+    column->addLayout(choices);
+    column->addLayout(tools);
     column->addWidget(m_editor, 1000);
     column->addWidget(m_changes);
-    column->addLayout(bottom);
     column->addStretch(1); // It takes the editor's room when that is hidden.
 
     connect(m_value, &QRadioButton::clicked, this, [this] { chooseValue(); });
