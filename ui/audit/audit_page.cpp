@@ -36,8 +36,7 @@ namespace {
 
 constexpr qint64 kHourMs = 3'600'000;
 const auto kHere = u"audit"_s;
-// The former key, "table", also recorded columns as hidden that the user had never hidden.
-const auto kColumnsKey = u"columns"_s;
+const auto kColumnsKey = u"table"_s;
 
 QString commandOf(const AuditEntry& entry) {
     return entry.samsaCommand.isEmpty() ? entry.command : entry.samsaCommand;
