@@ -100,6 +100,7 @@ CausesCard::CausesCard(QWidget* parent)
     fill(content);
     setFocusProxy(m_table);
     connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this, &CausesCard::selectionChanged);
+    connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this, &CausesCard::notePick);
     connect(m_causes, &CauseTable::rowsUpdated, this, [this] {
         fitTable();
         if (m_table->shownCount() > 0 && !m_table->selectionModel()->hasSelection())
@@ -135,6 +136,17 @@ void CausesCard::setListing(const Listing& listing, bool isComplete) {
     for (const auto& cause : listing.causes)
         m_largest = std::max(m_largest, cause.counts.total());
     m_causes->setRows(listing.causes);
+}
+
+void CausesCard::notePick() {
+    QStringList keys = m_table->selectedKeys();
+    if (keys.isEmpty())
+        return;
+    keys.sort();
+    const QStringList before = std::exchange(m_pickedKeys, keys);
+    const auto isListed = [this](const QString& key) { return m_causes->rowOfKey(key) >= 0; };
+    if (keys != before && std::ranges::all_of(before, isListed))
+        emit picked();
 }
 
 void CausesCard::fitTable() {

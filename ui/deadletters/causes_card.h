@@ -27,6 +27,8 @@ public:
 
 signals:
     void selectionChanged();
+    /// Other causes were selected, and not because the earlier ones have gone.
+    void picked();
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
@@ -34,10 +36,12 @@ protected:
 private:
     void styleCells();
     void fitTable();
+    void notePick();
 
     widgets::PlainLabel* m_headline;
     CauseTable* m_causes;
     widgets::TableView* m_table;
+    QStringList m_pickedKeys;
     qint64 m_largest = 1;        ///< The number of messages that fills a bar.
     QHash<int, bool> m_isUseful; ///< For each column that comes and goes by itself, whether it is shown.
 };

@@ -61,6 +61,12 @@ DeadLettersPage::DeadLettersPage(shell::PageContext& context, ClusterSession* se
     connect(m_feed, &LetterFeed::changed, this, &DeadLettersPage::takeListing);
     connect(m_causes, &CausesCard::selectionChanged, this,
             [this] { m_list->setListing(m_listing, m_causes->selectedGroups()); });
+    connect(m_causes, &CausesCard::picked, this, [this] {
+        if (m_resending->stage() != Resending::Stage::Ended)
+            return;
+        m_resending->close();
+        m_causes->setFocus(); // Closing has moved the focus to the list.
+    });
     connect(m_list, &LetterList::selectionChanged, this, [this] {
         if (!m_list->selectedKey().isEmpty())
             m_wantedLetter.clear();

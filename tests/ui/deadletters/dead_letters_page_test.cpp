@@ -470,6 +470,19 @@ private slots:
         QVERIFY(!desk.action(u"send"_s)->isEnabled());
     }
 
+    void anotherCauseClosesTheResult() {
+        QVERIFY(makeFailedOrders("packed", 2));
+        QVERIFY(m_failed->send("packed.DLT", "o-9", "{}", Failed::connect("packed", 0, 77)));
+        Desk desk(m_servers, u"packed.DLT"_s);
+        VERIFY_AT(desk, desk.press(u"Send 2 again…"_s) && desk.press(u"Send 2 to packed"_s));
+        VERIFY_AT(desk, desk.comesToSay(u"2 messages are waiting for billing."_s));
+        QTRY_COMPARE_WITH_TIMEOUT(desk.cell(u"o-0"_s, LetterTable::OutcomeColumn), u"Waiting"_s, kWaitMs);
+        QVERIFY(desk.offers(u"Close"_s));
+        desk.causes()->selectRow(desk.causes()->selectionModel()->isRowSelected(0) ? 1 : 0);
+        QTRY_VERIFY(!desk.offers(u"Close"_s));
+        QTRY_VERIFY_WITH_TIMEOUT(desk.offers(u"Send 1 again…"_s), kWaitMs);
+    }
+
     void whatAColleagueSentGoesOnlyOnRequest() {
         QVERIFY(makeFailedOrders("shipped", 3));
         Desk desk(m_servers, u"shipped.DLT"_s);
