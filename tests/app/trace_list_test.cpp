@@ -72,8 +72,10 @@ private slots:
             QVERIFY(user.row("Traced IDs", u"ord-999"_s).contains(u"not found"_s));
             user.press(u"Send 3 again…"_s);
             user.read(u"^2 messages will be sent to orders again"_s);
+            user.read(uR"(This is step 1 of 2\. A plan for 1 message of orders follows\.)"_s);
             user.confirm();
-            user.read(u"^1 message will be sent to orders again"_s);
+            user.read(u"^1 message will be sent to orders again.* This is step 2 of 2"_s);
+            user.read(uR"(This plan is for ord-7\.)"_s);
             user.confirm();
             UNTIL(resentKeys(rig, key) == "ORD-3,ORD-4,ORD-7,");
             qInfo("%d clicks", user.steps);

@@ -24,16 +24,18 @@ public:
         Unchanged,
         Repaired, ///< Each part opens in the page that can edit its messages.
     };
-    /// If the choice has several sources, a menu at `menuAt` asks for one first.
-    void send(const models::trace::ResendChoice& choice, Way way, const QPoint& menuAt);
+    /// If the rows have several sources, a menu at `menuAt` asks for one first.
+    void send(const models::trace::ListTrace& list, const models::trace::Story& story, const QList<qsizetype>& rows,
+              Way way, const QPoint& menuAt);
 
 signals:
     /// Messages have been sent, or handed to a page that may send them.
     void sent();
 
 private:
-    void sendParts(const QList<models::trace::ResendPart>& parts, Way way);
-    void review(QList<models::trace::ResendPart> parts);
+    /// `ids` are those of the part that has no dead letters.
+    void sendParts(const QList<models::trace::ResendPart>& parts, const QStringList& ids, Way way);
+    void review(const QList<models::trace::ResendPart>& parts, const QStringList& ids, qsizetype step);
     [[nodiscard]] models::replay::Order orderFor(const models::trace::ResendPart& part) const;
 
     shell::PageContext& m_context;

@@ -122,9 +122,9 @@ void StoryPane::setStory(const std::shared_ptr<const WordedStory>& story) {
         return;
     const bool isRow = story->summary.isEmpty();
     m_headline->setFace(isRow ? theme::Face::Strong : theme::Face::Title);
-    for (const auto& [label, text] :
-         {std::pair(m_id, isRow ? story->id : QString()), std::pair(m_headline, story->headline),
-          std::pair(m_summary, story->summary), std::pair(m_gaps, story->gaps)}) {
+    for (const auto& [label, text] : {std::pair(m_id, isRow || story->rows.isEmpty() ? story->id : QString()),
+                                      std::pair(m_headline, story->headline), std::pair(m_summary, story->summary),
+                                      std::pair(m_gaps, story->gaps)}) {
         label->setText(text);
         label->setVisible(!text.isEmpty());
     }

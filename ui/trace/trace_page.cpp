@@ -392,7 +392,7 @@ void TracePage::sendAgain(const QList<qsizetype>& rows, ListSending::Way way) {
                      .arg(models::format::count(moved)),
                  theme::Tone::Info});
         if (!unchanged.isEmpty())
-            m_sending->send(models::trace::resendChoice(now->list, now->story, unchanged), way,
+            m_sending->send(now->list, now->story, unchanged, way,
                             mapToGlobal(isRightToLeft() ? rect().topLeft() : rect().topRight()));
     });
 }
