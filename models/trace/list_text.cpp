@@ -143,6 +143,8 @@ QString listHeadline(const ListTrace& list) {
     else
         sentences.append(
             ListText::tr("Of the %1 that were sent again, %2 failed.").arg(format::count(sent), format::count(failed)));
+    add(rowsIn(list, GroupState::Duplicated), ListText::tr("%1 has a message that was written twice."),
+        ListText::tr("%1 have a message that was written twice."));
     const qsizetype unknown =
         rowsWhere(list, [&](const ListRow& row) { return list.groupOf(row).end == ListGroup::End::Unknown; });
     add(unknown, ListText::tr("The result of %1 is unknown."), ListText::tr("The results of %1 are unknown."));

@@ -272,6 +272,8 @@ private:
             group.state = !awaited.isEmpty()                      ? State::Unread
                           : hasDuplicateBefore(row, group.column) ? State::Duplicated
                                                                   : State::Plain;
+        } else if (group.end >= ListGroup::End::Stops && hasDuplicateBefore(row, row.cells.size())) {
+            group.state = State::Duplicated; // Only the computer that sent it again knows that it did.
         }
         return group;
     }

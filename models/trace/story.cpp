@@ -168,7 +168,7 @@ private:
     static void setSent(Entry& entry, StepKind kind, const QString& from, qint64 sentMs, bool isInferred) {
         entry.step.kind = kind;
         entry.step.sentFrom = from;
-        entry.step.timeMs = sentMs;
+        entry.step.timeMs = kind == StepKind::Tombstone ? entry.step.hit.record.timestampMs : sentMs;
         entry.step.isTimed = true;
         entry.step.isInferred = isInferred;
         entry.order = {sentMs, 0};

@@ -150,6 +150,14 @@ private slots:
         QCOMPARE(rowsToResend(m_list), QList<qsizetype>{5});
     }
 
+    void theHeadlineCountsWhatAColleagueMayHaveRepaired() {
+        add(u"orders"_s, 6, 0, 20);
+        add(u"payments"_s, 6, 3'700);
+        add(u"deliveries"_s, 6, 3'740);
+        QVERIFY(trace().contains(u" 1 has a message that was written twice."));
+        QVERIFY2(groups().contains(u"Duplicated, complete 1"), qPrintable(groups()));
+    }
+
     void aRareTopicIsNotMissingFromTheOthers() {
         add(u"refunds"_s, 0, 50);
         QCOMPARE(trace(), u"2 of 10 IDs have no message in payments. 1 was not found."_s);
