@@ -227,7 +227,7 @@ ResultText MessagesPage::showBrowsing() {
             text.doubt = m_order.descending ? tr("Messages that were written late are further up.")
                                             : tr("Messages that were written late are further down.");
         else if (m_order.isByTime() && hasRowsOutOfOrder(*m_window))
-            text.doubt = tr("Some timestamps are out of order.");
+            text.notes << tr("Some timestamps are out of order. A message that is sent again can keep its old one.");
     }
     if (m_window->heldBack() > 0)
         text.notes

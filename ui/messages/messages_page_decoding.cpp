@@ -24,6 +24,46 @@ using models::messages::TopicDecoding;
 namespace {
 constexpr QLatin1String kFieldsKey("fields/"); ///< and the topic
 constexpr int kSuggestedColumns = 3, kSuggestedLengthMax = 24;
+
+QList<QStringList> suggestedColumns(const models::client::Record& record, const models::serdes::Reading& key,
+                                    const models::serdes::Reading& value) {
+    // A value with few fields is readable as it is, and guessed fields have no names.
+    if (value.guessed || value.root.kind != models::serdes::JsonNode::Kind::Object ||
+        value.root.children.size() <= kSuggestedColumns)
+        return {};
+    const QString keyText = key.hasTree ? models::messages::leafText(key.root)
+                                        : QString::fromUtf8(record.key.value_or(QByteArray()).left(100));
+    QList<QStringList> fields;
+    for (const auto& node : value.root.children.mid(0, 50)) {
+        const QString text = models::messages::leafText(node);
+        if (fields.size() < kSuggestedColumns && !node.isGroup() && node.kind != models::serdes::JsonNode::Kind::Null &&
+            text.size() < kSuggestedLengthMax && text != keyText)
+            fields.append({u"value"_s, node.name});
+    }
+    return fields;
+}
+
+/// What the rows around `current` suggest. It runs on the interface thread, so it reads only short, plain messages.
+QList<QList<QStringList>> suggestionsAround(const models::messages::MessageWindow& window, int current,
+                                            const TopicDecoding& decoding) {
+    constexpr int kReach = 6;
+    constexpr qsizetype kPartBytesMax = 8'192;
+    QList<QList<QStringList>> suggestions;
+    for (int row = std::max(0, current - kReach); row < std::min(window.rowCount(), current + kReach + 1); ++row) {
+        if (row == current || window.idAt(row).source != window.idAt(current).source)
+            continue;
+        const auto& record = window.row(row);
+        const auto read = [&](bool ofKey) {
+            const auto& bytes = ofKey ? record.key : record.value;
+            return bytes && bytes->size() <= kPartBytesMax && decoding.isPlain(record, ofKey)
+                       ? decoding.decoder(ofKey)->read(models::messages::PartOf(record, ofKey).part())
+                       : models::serdes::Reading();
+        };
+        suggestions.append(suggestedColumns(record, read(true), read(false)));
+    }
+    return suggestions;
+}
+
 } // namespace
 
 void MessagesPage::makeDecoding() {
@@ -166,20 +206,18 @@ void MessagesPage::takeDecoded(const models::serdes::Reading& key, const models:
     m_knownFields = leafPaths(value.root);
     for (auto* view : {m_view, m_search->view()})
         view->setKnownFields(m_knownFields);
-    const auto* record = shownView()->current();
-    // A value with few fields is readable as it is, and guessed fields have no names.
-    if (!m_choosesColumns || record == nullptr || value.guessed ||
-        value.root.kind != models::serdes::JsonNode::Kind::Object || value.root.children.size() <= kSuggestedColumns)
+    const auto* shown = shownView();
+    if (!m_choosesColumns || shown->current() == nullptr)
         return;
-    const QString keyText = key.hasTree ? models::messages::leafText(key.root)
-                                        : QString::fromUtf8(record->key.value_or(QByteArray()).left(100));
-    QList<QStringList> fields;
-    for (const auto& node : value.root.children.mid(0, 50)) {
-        const QString text = models::messages::leafText(node);
-        if (fields.size() < kSuggestedColumns && !node.isGroup() && node.kind != models::serdes::JsonNode::Kind::Null &&
-            text.size() < kSuggestedLengthMax && text != keyText)
-            fields.append({u"value"_s, node.name});
-    }
+    // The selected message may be an odd one, so a suggestion that more of its neighbours share wins.
+    QList<QStringList> fields = suggestedColumns(*shown->current(), key, value);
+    const auto others = suggestionsAround(*shown->window(), shown->currentRow(), *decodingOf(shownTopic()));
+    qsizetype votes = others.count(fields) + 1;
+    for (const auto& other : others)
+        if (!other.isEmpty() && others.count(other) > votes) {
+            fields = other;
+            votes = others.count(other);
+        }
     if (!fields.isEmpty())
         setFieldColumns(fields);
 }

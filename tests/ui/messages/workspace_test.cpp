@@ -119,7 +119,7 @@ private slots:
                               RD_KAFKA_VTYPE_VALUE, value.isNull() ? nullptr : value.constData(),
                               static_cast<size_t>(value.size()), RD_KAFKA_VTYPE_END);
         };
-        for (const char* topic : {"orders", "accounts"})
+        for (const char* topic : {"orders", "accounts", "stock"})
             QVERIFY(tests::createTopic(producer.get(), topic, 3, {{"retention.ms", "-1"}}));
         for (int i = 0; i < kOrders; ++i)
             send("orders", i % 3, kFirstMs + i * 1000, "A-" + QByteArray::number(i),
@@ -128,6 +128,9 @@ private slots:
                      .arg(i % 4 == 0 ? u"PAID"_s : u"PLACED"_s)
                      .arg(i * 37 % kOrders * 20)
                      .toUtf8());
+        for (int i = 0; i < 6; ++i)
+            send("stock", 0, kFirstMs + i * 1000, "S-" + QByteArray::number(i),
+                 i == 0 || i == 5 ? "{\"ping\":1}" : "{\"item\":\"nail\",\"count\":4,\"shelf\":2,\"row\":7}");
         const QByteArray key("\0\0\0\0\1\2\xff", 7);
         send("accounts", 0, kFirstMs, key, "first");
         send("accounts", 0, kFirstMs + 1, key + 'x', "another key");
@@ -276,6 +279,13 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(continued.size() >= 2, kWaitMs);
         QVERIFY(m_page->workInProgress().isEmpty() && searched());
         QCOMPARE(rows(), kOrders / 4);
+    }
+
+    void anOddMessageDoesNotDecideTheColumns() {
+        open({}, u"stock"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(rows(), 6, kWaitMs);
+        QTRY_COMPARE_WITH_TIMEOUT(list()->fieldColumns().size(), 3, kWaitMs);
+        QVERIFY(list()->current() != nullptr && list()->current()->value.value_or("").contains("ping"));
     }
 
     void aFieldColumnSortsAsNumbers() {
