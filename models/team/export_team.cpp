@@ -184,9 +184,11 @@ void describeExport(const ExportPlanner& planner, operations::Plan& plan) {
             {operations::HarmKind::Leak,
              Text::tr("New colleagues will get a weaker lock or mask for %1.").arg(someTitlesOf(planner.weakened))});
     if (!planner.personal.isEmpty())
-        plan.harms.append({operations::HarmKind::Leak,
-                           Text::tr("Everyone who can read the folder will see what looks like personal data in %1.")
-                               .arg(someTitlesOf(planner.personal))});
+        plan.harms.append(
+            {operations::HarmKind::Leak,
+             Text::tr("Everyone who can read the folder will see what looks like personal data in %1. "
+                      "To avoid that, save the item again, and choose that value under “Ask each time for”.")
+                 .arg(someTitlesOf(planner.personal))});
     if (!planner.overwritten.isEmpty()) {
         plan.losses.append(
             Text::tr("The folder's version of these is lost: %1.").arg(someTitlesOf(planner.overwritten)));

@@ -163,6 +163,11 @@ void Shelf::answer(const shell::Location& place) {
         return rename(cluster, name);
     if (verb == u"delete")
         return remove(cluster, name);
+    if (verb == u"export") {
+        if (auto* action = m_window->actions().find(u"file.exportTeam"_s))
+            action->trigger();
+        return;
+    }
     models::task::run(
         this,
         [database = m_services.database, cluster, name] {

@@ -507,7 +507,8 @@ void Sidebar::showRowMenu(const QPoint& position) {
     const QPoint globalPosition = m_list->viewport()->mapToGlobal(position);
     if (row.location.kind == kSaved && !row.isHeading) {
         QMenu* menu = newMenu(row.text);
-        for (const auto& [text, verb] : {std::pair(tr("Rename…"), u"rename"_s), std::pair(tr("Delete…"), u"delete"_s)})
+        for (const auto& [text, verb] : {std::pair(tr("Rename…"), u"rename"_s), std::pair(tr("Delete…"), u"delete"_s),
+                                         std::pair(tr("Export to a team's folder…"), u"export"_s)})
             menu->addAction(text, this, [this, place = Location{m_here.cluster, kSaved, row.text, {{u"do"_s, verb}}}] {
                 emit chosen(place);
             });
