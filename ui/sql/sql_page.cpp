@@ -18,6 +18,7 @@
 
 #include <QDateTime>
 #include <QMenu>
+#include <QRegularExpression>
 #include <QSplitter>
 #include <QTimer>
 
@@ -36,6 +37,13 @@ constexpr qsizetype kMenuCharactersMax = 90;
 constexpr QLatin1String kHistoryKey("history");
 constexpr int kTreeWidth = 208, kSideWidth = 368, kSideNarrow = 312;
 constexpr int kRoomForAllPanels = 1100; ///< In a narrower page, the inspector takes the place of the tree.
+
+/// Whether the query asks for a quoted text with letters, which searches would find in any case.
+bool comparesExactText(const QString& sql) {
+    static const QRegularExpression comparison(QStringLiteral("((?<![<>!])=|\\bin\\s*\\()\\s*'[^']*\\p{L}"),
+                                               QRegularExpression::CaseInsensitiveOption);
+    return sql.contains(comparison) && !sql.contains(u"lower(", Qt::CaseInsensitive);
+}
 
 } // namespace
 
@@ -342,7 +350,7 @@ void SqlPage::run() {
     m_rows->clear()->showLoading(tr("Running the query"), m_actions[u"stop"_s]);
     models::task::run(
         this, [sql, query = m_running] { return query->run(sql, kShownLimits); },
-        [this, query = std::weak_ptr(m_running), first, written,
+        [this, query = std::weak_ptr(m_running), first, written, sql,
          beganMs = QDateTime::currentMSecsSinceEpoch()](const TableResult& result) {
             if (!m_running || query.lock() != m_running)
                 return;
@@ -352,6 +360,9 @@ void SqlPage::run() {
                          .arg(models::format::clock(beganMs, false),
                               models::format::duration(QDateTime::currentMSecsSinceEpoch() - beganMs));
             showResult(result, first, written == m_query->editor()->text());
+            if (!result.error && result.report.gaps.isEmpty() && comparesExactText(sql))
+                m_rows->table()->setEmptyText(
+                    tr("The query has no rows. Capitals matter in comparisons; use lower() to ignore them."));
             updateActions();
         },
         models::task::Lane::Blocking);
