@@ -20866,8 +20866,8 @@
     <translation>Bearbeiten Sie danach die Verbindung %1 und geben Sie eigene Werte für %2 ein (samsa connection edit %3 --user NAME --password-file -).</translation></message>
   <message><source>Edit the connection %1 in the window afterwards, and enter your own %2.</source>
     <translation>Bearbeiten Sie danach die Verbindung %1 im Fenster und geben Sie eigene Werte für %2 ein.</translation></message>
-  <message><source>Everyone who can read the folder will see what looks like personal data in %1.</source>
-    <translation>Alle, die den Ordner lesen können, sehen in %1 Angaben, die wie personenbezogene Daten aussehen.</translation></message>
+  <message><source>Everyone who can read the folder will see what looks like personal data in %1. To avoid that, save the item again, and choose that value under “Ask each time for”.</source>
+    <translation>Alle, die den Ordner lesen können, sehen in %1 Angaben, die wie personenbezogene Daten aussehen. Um das zu vermeiden, speichern Sie den Eintrag erneut und wählen Sie diesen Wert unter „Jedes Mal fragen nach“.</translation></message>
   <message><source>Export</source>
     <translation>Exportieren</translation></message>
   <message><source>Export to a team's folder</source>
@@ -22249,8 +22249,12 @@
 </context>
 <context>
   <name>TraceList</name>
+  <message><source>%1 has a message that was written twice.</source>
+    <translation>%1 hat eine Nachricht, die doppelt geschrieben wurde.</translation></message>
   <message><source>%1 has fewer messages than usual in %2.</source>
     <translation>%1 hat in %2 weniger Nachrichten als üblich.</translation></message>
+  <message><source>%1 have a message that was written twice.</source>
+    <translation>%1 haben eine Nachricht, die doppelt geschrieben wurde.</translation></message>
   <message><source>%1 have fewer messages than usual in %2.</source>
     <translation>%1 haben in %2 weniger Nachrichten als üblich.</translation></message>
   <message><source>%1 of %2 IDs has a message in %3.</source>
@@ -31447,8 +31451,8 @@
     <translation>Zeigen, warum diese Nachrichten fehlgeschlagen sind, sie reparieren und erneut senden</translation></message>
   <message><source>Some of the selected messages are no longer loaded. Select them again.</source>
     <translation>Einige der ausgewählten Nachrichten sind nicht mehr geladen. Wählen Sie sie erneut aus.</translation></message>
-  <message><source>Some timestamps are out of order.</source>
-    <translation>Einige Zeitstempel sind nicht in zeitlicher Reihenfolge.</translation></message>
+  <message><source>Some timestamps are out of order. A message that is sent again can keep its old one.</source>
+    <translation>Einige Zeitstempel sind nicht in zeitlicher Reihenfolge. Eine erneut gesendete Nachricht kann ihren alten behalten.</translation></message>
   <message><source>Sort by…</source>
     <translation>Sortieren nach…</translation></message>
   <message><source>Sort the list by a column. Choose it again to reverse the order.</source>
@@ -33866,6 +33870,8 @@
     <translation>Wählen Sie einen</translation></message>
   <message><source>Delete…</source>
     <translation>Löschen…</translation></message>
+  <message><source>Export to a team's folder…</source>
+    <translation>In einen Teamordner exportieren…</translation></message>
   <message><source>Manage %1</source>
     <translation>%1 verwalten</translation></message>
   <message><source>No cluster</source>
@@ -34058,6 +34064,8 @@
     <translation>Die Abfrage wurde nicht ausgeführt</translation></message>
   <message><source>The query failed</source>
     <translation>Die Abfrage ist fehlgeschlagen</translation></message>
+  <message><source>The query has no rows. Capitals matter in comparisons; use lower() to ignore them.</source>
+    <translation>Die Abfrage hat keine Zeilen. Vergleiche beachten die Groß- und Kleinschreibung; mit lower() spielt sie keine Rolle.</translation></message>
   <message><source>The rows were removed</source>
     <translation>Die Zeilen wurden entfernt</translation></message>
   <message><source>The topics are not known</source>
@@ -35033,6 +35041,12 @@
     <translation><numerusform>Es folgt ein Plan für %1 Nachricht aus %2.</numerusform><numerusform>Es folgt ein Plan für %1 Nachrichten aus %2.</numerusform></translation></message>
   <message><source>Nothing is left to send.</source>
     <translation>Es ist nichts mehr zu senden.</translation></message>
+  <message><source>This is step %1 of %2.</source>
+    <translation>Dies ist Schritt %1 von %2.</translation></message>
+  <message><source>This plan is for %1 and %2 more.</source>
+    <translation>Dieser Plan betrifft %1 und %2 weitere.</translation></message>
+  <message><source>This plan is for %1.</source>
+    <translation>Dieser Plan betrifft %1.</translation></message>
   <message><source>Which topic feeds the missing step?</source>
     <translation>Aus welchem Topic liest der fehlende Schritt?</translation></message>
 </context>

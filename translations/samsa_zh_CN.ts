@@ -20866,8 +20866,8 @@
     <translation>之后请编辑连接 %1，并输入您自己的 %2（samsa connection edit %3 --user NAME --password-file -）。</translation></message>
   <message><source>Edit the connection %1 in the window afterwards, and enter your own %2.</source>
     <translation>之后请在窗口中编辑连接 %1，并输入您自己的 %2。</translation></message>
-  <message><source>Everyone who can read the folder will see what looks like personal data in %1.</source>
-    <translation>能读取该文件夹的人都将看到 %1 中疑似个人数据的内容。</translation></message>
+  <message><source>Everyone who can read the folder will see what looks like personal data in %1. To avoid that, save the item again, and choose that value under “Ask each time for”.</source>
+    <translation>能读取该文件夹的人都将看到 %1 中疑似个人数据的内容。如需避免，请重新保存该保存项，并在“每次询问”中选择该值。</translation></message>
   <message><source>Export</source>
     <translation>导出</translation></message>
   <message><source>Export to a team's folder</source>
@@ -22249,8 +22249,12 @@
 </context>
 <context>
   <name>TraceList</name>
+  <message><source>%1 has a message that was written twice.</source>
+    <translation>%1 个有重复写入的消息。</translation></message>
   <message><source>%1 has fewer messages than usual in %2.</source>
     <translation>有 %1 个在 %2 中的消息比通常少。</translation></message>
+  <message><source>%1 have a message that was written twice.</source>
+    <translation>%1 个有重复写入的消息。</translation></message>
   <message><source>%1 have fewer messages than usual in %2.</source>
     <translation>有 %1 个在 %2 中的消息比通常少。</translation></message>
   <message><source>%1 of %2 IDs has a message in %3.</source>
@@ -31447,8 +31451,8 @@
     <translation>查看这些消息失败的原因，修复后重新发送</translation></message>
   <message><source>Some of the selected messages are no longer loaded. Select them again.</source>
     <translation>部分所选消息已不在加载范围内。请重新选择。</translation></message>
-  <message><source>Some timestamps are out of order.</source>
-    <translation>部分时间戳是乱序的。</translation></message>
+  <message><source>Some timestamps are out of order. A message that is sent again can keep its old one.</source>
+    <translation>部分时间戳是乱序的。重新发送的消息可能保留原来的时间戳。</translation></message>
   <message><source>Sort by…</source>
     <translation>排序依据…</translation></message>
   <message><source>Sort the list by a column. Choose it again to reverse the order.</source>
@@ -33866,6 +33870,8 @@
     <translation>请选择一个</translation></message>
   <message><source>Delete…</source>
     <translation>删除…</translation></message>
+  <message><source>Export to a team's folder…</source>
+    <translation>导出到团队文件夹…</translation></message>
   <message><source>Manage %1</source>
     <translation>管理 %1</translation></message>
   <message><source>No cluster</source>
@@ -34058,6 +34064,8 @@
     <translation>查询未运行</translation></message>
   <message><source>The query failed</source>
     <translation>查询失败</translation></message>
+  <message><source>The query has no rows. Capitals matter in comparisons; use lower() to ignore them.</source>
+    <translation>查询没有结果行。比较时区分大小写，可用 lower() 忽略大小写。</translation></message>
   <message><source>The rows were removed</source>
     <translation>这些行已被移除</translation></message>
   <message><source>The topics are not known</source>
@@ -35033,6 +35041,12 @@
     <translation><numerusform>接下来是针对 %2 的 %1 条消息的计划。</numerusform></translation></message>
   <message><source>Nothing is left to send.</source>
     <translation>已没有待发送的消息。</translation></message>
+  <message><source>This is step %1 of %2.</source>
+    <translation>这是第 %1 步，共 %2 步。</translation></message>
+  <message><source>This plan is for %1 and %2 more.</source>
+    <translation>此计划涉及 %1 及另外 %2 个 ID。</translation></message>
+  <message><source>This plan is for %1.</source>
+    <translation>此计划涉及 %1。</translation></message>
   <message><source>Which topic feeds the missing step?</source>
     <translation>缺失的步骤读取哪个主题？</translation></message>
 </context>
