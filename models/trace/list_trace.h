@@ -35,7 +35,7 @@ struct ListCell {
 };
 
 struct ListGroup {
-    /// Duplicated means that a message before the missing stage is there twice, so a colleague may have sent it again.
+    /// Duplicated means that one of the messages is there twice, so a colleague may have sent it again.
     enum class State { FailedAgain, Failed, Retrying, Unread, Duplicated, Plain, SentAgain, NotFound };
     /// `column` is the stage that is missing, is unknown or has fewer messages than usual, or else the last topic that
     /// the rows have reached.

@@ -208,11 +208,10 @@ widgets::PlanDialog* ChangeFlow::show(const Plan& plan, const Request& request, 
     const auto shown = std::make_shared<widgets::PlanDialog*>();
     widgets::PlanText text = planText(plan);
     text.changed = changed;
-    // The first line places the plan in its job, so that the headline's count is not taken for the whole.
-    if (const QString step = request.review.sequel.section(u'\n', 0, 0); !step.isEmpty())
-        text.headline += u' ' + step;
-    if (const QString rest = request.review.sequel.section(u'\n', 1); !rest.isEmpty())
-        text.consequences.prepend(rest);
+    if (!request.review.step.isEmpty())
+        text.headline += u' ' + request.review.step;
+    if (!request.review.subject.isEmpty())
+        text.consequences.prepend(request.review.subject);
     if (request.form) {
         request.form->suspend();
         text.back = [shown, form = request.form] {

@@ -49,7 +49,8 @@ public:
         bool asksOnlyAboutWarnings = false; ///< A plan without warnings skips the dialog, unless the cluster is locked.
         std::function<bool()> isCurrent;    ///< False once the form has changed. Its plan is then no longer shown.
         std::function<void(const models::operations::Plan&)> approved;
-        QString sequel = {}; ///< A sentence that announces the next plan of the same job.
+        QString step = {};    ///< It follows the headline, and places the plan in a job of several.
+        QString subject = {}; ///< A sentence that names what the plan is for. The audit log does not get it.
     };
     /// Like start(), for a change that the caller applies itself, as a running task.
     void review(const models::operations::Change& change, const Review& review);

@@ -123,15 +123,15 @@ void ListSending::review(const QList<ResendPart>& parts, const QStringList& ids,
                 self->review(parts, ids, step + 1);
         });
     };
-    QString sequel;
+    QString stepText;
     if (parts.size() > 1)
-        sequel = tr("This is step %1 of %2.").arg(step + 1).arg(parts.size());
+        stepText = tr("This is step %1 of %2.").arg(step + 1).arg(parts.size());
     if (const ResendPart next = parts.value(step + 1); next.messages > 0)
-        sequel += u' ' + tr("A plan for %1 message(s) of %2 follows.", nullptr, widgets::many(next.messages))
-                             .arg(models::format::count(next.messages), next.topic);
-    if (!parts[step].isLetters) // The plan of dead letters names their keys.
-        sequel += u'\n' + sentIdsText(ids);
-    m_flow->review(change, {.isCurrent = {}, .approved = approved, .sequel = sequel});
+        stepText += u' ' + tr("A plan for %1 message(s) of %2 follows.", nullptr, widgets::many(next.messages))
+                               .arg(models::format::count(next.messages), next.topic);
+    // The plan of dead letters names their keys.
+    const QString subject = parts[step].isLetters ? QString() : sentIdsText(ids);
+    m_flow->review(change, {.isCurrent = {}, .approved = approved, .step = stepText, .subject = subject});
 }
 
 } // namespace ui::trace
