@@ -6,6 +6,7 @@
 #include "ui/shell/pieces.h"
 #include "ui/widgets/accessible.h"
 #include "ui/widgets/button.h"
+#include "ui/widgets/label.h"
 #include "ui/widgets/table_view.h"
 
 #include <QGridLayout>

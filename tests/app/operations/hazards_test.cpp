@@ -187,7 +187,7 @@ private slots:
         const Record moved = *std::ranges::find_if(stored, [](const Record& each) {
             return each.partition != partitionOfKey(Partitioner::Murmur2, *each.key, kHazardPartitions);
         });
-        const auto outcome = send(messageOf(*moved.key, "new"));
+        const auto outcome = send(messageOf(moved.key, "new"));
         VERIFY_SUCCEEDS(outcome);
         const auto messages = arrived();
         QCOMPARE(messages.size(), 1);
