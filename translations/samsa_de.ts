@@ -28302,8 +28302,8 @@
     <translation>Stacktrace kopieren</translation></message>
   <message><source>Copy the exception, its message and the stack trace</source>
     <translation>Die Exception, ihre Meldung und den Stacktrace kopieren</translation></message>
-  <message><source>Copy the selected messages, or else all listed, without personal data</source>
-    <translation>Die ausgewählten, sonst alle aufgeführten Nachrichten ohne personenbezogene Daten kopieren</translation></message>
+  <message><source>Copy the ticked messages, or else all listed, without personal data</source>
+    <translation>Die markierten, sonst alle aufgeführten Nachrichten ohne personenbezogene Daten kopieren</translation></message>
   <message><source>Could not read the dead letters</source>
     <translation>Die Dead Letters konnten nicht gelesen werden</translation></message>
   <message><source>Dead letters</source>

@@ -28302,8 +28302,8 @@
     <translation>复制堆栈跟踪</translation></message>
   <message><source>Copy the exception, its message and the stack trace</source>
     <translation>复制异常、异常信息和堆栈跟踪</translation></message>
-  <message><source>Copy the selected messages, or else all listed, without personal data</source>
-    <translation>复制所选消息（未选择时为列出的全部消息），不含个人数据</translation></message>
+  <message><source>Copy the ticked messages, or else all listed, without personal data</source>
+    <translation>复制勾选的消息（未勾选时为列出的全部消息），不含个人数据</translation></message>
   <message><source>Could not read the dead letters</source>
     <translation>无法读取死信</translation></message>
   <message><source>Dead letters</source>

@@ -2,6 +2,7 @@
 #include "models/base/format.h"
 #include "models/deadletters/dead_letter_topics.h"
 #include "models/deadletters/own_headers.h"
+#include "models/replay/order.h"
 #include "models/session/cluster_session.h"
 #include "ui/changes/operation_form.h"
 #include "ui/changes/reproduce.h"
@@ -59,8 +60,8 @@ void DeadLettersPage::makeActions() {
     m_ticket = actions.add({.id = u"deadletters.ticket"_s,
                             .text = tr("Copy for a ticket…"),
                             .context = kActionContext,
-                            .explanation = tr("Copy the selected messages, or else all listed, without personal data"),
-                            .run = [this] { copyForTicket(); }},
+                            .explanation = tr("Copy the ticked messages, or else all listed, without personal data"),
+                            .run = [this] { copyForTicket({}); }},
                            this);
     m_reproduce = new changes::ReproduceCommand(
         context(), kActionContext, tr("Select a dead letter that names its original message"), m_flow, this);
@@ -181,18 +182,23 @@ void DeadLettersPage::nameHeaders() {
     changes::openOperationForm(models::deadletters::kNameHeadersOperation, {}, m_flow, this);
 }
 
-void DeadLettersPage::copyForTicket() {
-    const auto* table = m_list->table();
-    QStringList keys = table->selectedKeys();
-    if (keys.isEmpty())
-        for (int row = 0; row < table->model()->rowCount(); ++row)
-            keys << table->model()->index(row, 0).data(models::KeyRole).toString();
+void DeadLettersPage::copyForTicket(const QStringList& selected) {
+    QStringList keys = selected;
+    if (selected.isEmpty())
+        for (int row = 0; row < m_list->table()->model()->rowCount(); ++row)
+            keys << m_list->table()->model()->index(row, 0).data(models::KeyRole).toString();
     QList<LetterRow> rows;
     for (const auto& key : std::as_const(keys))
         if (const qsizetype message = m_listing->messageOf(key); message >= 0)
             rows << m_listing->rows[message];
-    if (table->selectedKeys().isEmpty())
+    if (selected.isEmpty()) {
+        const auto isUnticked = [ticked = m_list->ticked()](const LetterRow& row) {
+            return !models::replay::covers(ticked, row.letter.partition, row.letter.offset);
+        };
+        if (!std::ranges::all_of(rows, isUnticked))
+            rows.removeIf(isUnticked);
         rows = withRestOfTheirRuns(rows, m_listing->rows);
+    }
     ticket::copyForTicket(this, m_session->name(),
                           [rows, source = m_feed->source(), config = m_session->config().client] {
                               return evidenceOf(rows, source, config);

@@ -108,7 +108,10 @@ void DeadLettersPage::makeCards() {
     whole->addWidget(m_stack);
 
     auto* table = m_list->table();
-    table->setRowMenu([this](QMenu* menu, const QString&) { menu->addActions({m_edit, m_open, m_copy, m_ticket}); });
+    table->setRowMenu([this, table](QMenu* menu, const QString&) {
+        menu->addActions({m_edit, m_open, m_copy});
+        menu->addAction(m_ticket->text(), this, [this, table] { copyForTicket(table->selectedKeys()); });
+    });
     connect(table, &widgets::TableView::rowActivated, m_open, &QAction::trigger);
     connect(table, &widgets::TableView::stateChanged, this, [this, table] {
         context().setState({m_place.cluster, m_place.kind, {}, {}}, kColumnsKey,

@@ -105,7 +105,8 @@ private:
     void openInMessages();
     void editAndSend();
     void nameHeaders();
-    void copyForTicket();
+    /// Without `selected`, it takes the ticked rows, or else all that are listed.
+    void copyForTicket(const QStringList& selected);
     void openPlan();
     void planSelection(const models::replay::Selection& selection);
     void showPlanView();

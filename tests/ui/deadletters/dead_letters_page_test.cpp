@@ -369,6 +369,20 @@ private slots:
         QVERIFY2(text.contains(u"Im Winkel 7") && !text.contains(u"987.25"), qPrintable(text));
     }
 
+    void aTicketTakesTheTickedRowsAndNotTheOneInTheInspector() {
+        QVERIFY(m_failed->topic("crates.DLT", 1));
+        for (const char* key : {"K-1", "K-2", "K-3"})
+            QVERIFY(m_failed->send("crates.DLT", key, "{}", Failed::connect("crates", 0, key[2] - '0')));
+        Desk desk(m_servers, u"crates.DLT"_s);
+        VERIFY_AT(desk, desk.comesToSay(u"3 messages failed in"_s));
+        QTRY_COMPARE(desk.letters()->shownCount(), 3);
+        desk.clickTick(u"0:2"_s);
+        QVERIFY(desk.letters()->selectKey(u"0:0"_s));
+        VERIFY_AT(desk, desk.press(u"Copy for a ticket…"_s) && desk.press(u"Copy"_s));
+        const QString text = QGuiApplication::clipboard()->text();
+        QVERIFY2(text.contains(u"K-1") && text.contains(u"K-2") && !text.contains(u"K-3"), qPrintable(text));
+    }
+
     void whatFailedAgainNamesItsCauseAndStaysInTheEvidence() {
         models::deadletters::Failures failures;
         failures.read.groups.resize(1);
