@@ -376,7 +376,7 @@ private slots:
         Desk desk(m_servers, u"crates.DLT"_s);
         VERIFY_AT(desk, desk.comesToSay(u"3 messages failed in"_s));
         QTRY_COMPARE(desk.letters()->shownCount(), 3);
-        desk.clickTick(u"0:2"_s);
+        desk.clickTick(u"K-3"_s);
         QVERIFY(desk.letters()->selectKey(u"0:0"_s));
         VERIFY_AT(desk, desk.press(u"Copy for a ticket…"_s) && desk.press(u"Copy"_s));
         const QString text = QGuiApplication::clipboard()->text();
