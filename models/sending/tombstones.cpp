@@ -256,10 +256,15 @@ QList<operations::PlanLine> Tombstones::lines() const {
         if (count > kKeysListed)
             lines.append({what, {}, Text::tr("and %1 more").arg(format::count(count - kKeysListed))});
     };
+    // Even a short plan names the first key of each kind.
+    const auto add = [&lines](const QString& what, const QString& key, bool isFirst) {
+        const operations::PlanLine line{what, {}, key, {}, true};
+        lines.append(isFirst ? operations::essential(line) : line);
+    };
     const auto list = [&](const QString& what, const Values& values) {
         auto value = values.cbegin();
         for (qsizetype i = 0; i < kKeysListed && value != values.cend(); ++i, ++value)
-            lines.append({what, {}, u"%1 (%2)"_s.arg(shown(value->bytes), whereStored(*value)), {}, true});
+            add(what, u"%1 (%2)"_s.arg(shown(value->bytes), whereStored(*value)), i == 0);
         countRest(what, values.size());
     };
     list(m_transfer.target.isCompacted() ? Text::tr("deletes") : Text::tr("found"), m_deleted);
@@ -268,7 +273,7 @@ QList<operations::PlanLine> Tombstones::lines() const {
         return lines;
     auto key = m_missing.cbegin();
     for (qsizetype i = 0; i < kKeysListed && key != m_missing.cend(); ++i, ++key)
-        lines.append({Text::tr("not found"), {}, shown(*key), {}, true});
+        add(Text::tr("not found"), shown(*key), i == 0);
     countRest(Text::tr("not found"), std::ssize(m_missing));
     return lines;
 }
