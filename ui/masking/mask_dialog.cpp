@@ -52,7 +52,7 @@ public:
          : options.field.isEmpty() ? static_cast<QWidget*>(m_field)
                                    : m_method)
             ->setFocus();
-        m_rules->clearSelection(); // The table has had the focus for a moment, which selects its first row.
+        m_rules->selectionModel()->clear(); // The table has had the focus for a moment, which selects its first row.
     }
 
 private:

@@ -485,10 +485,10 @@ private slots:
     }
 
     void anotherCauseClosesTheResult() {
-        QVERIFY(makeFailedOrders("packed", 2));
-        QVERIFY(m_failed->send("packed.DLT", "o-9", "{}", Failed::connect("packed", 0, 77)));
-        Desk desk(m_servers, u"packed.DLT"_s);
-        VERIFY_AT(desk, desk.press(u"Send 2 again…"_s) && desk.press(u"Send 2 to packed"_s));
+        QVERIFY(makeFailedOrders("sorted", 2));
+        QVERIFY(m_failed->send("sorted.DLT", "o-9", "{}", Failed::connect("sorted", 0, 77)));
+        Desk desk(m_servers, u"sorted.DLT"_s);
+        VERIFY_AT(desk, desk.press(u"Send 2 again…"_s) && desk.press(u"Send 2 to sorted"_s));
         VERIFY_AT(desk, desk.comesToSay(u"2 messages are waiting for billing."_s));
         QTRY_COMPARE_WITH_TIMEOUT(desk.cell(u"o-0"_s, LetterTable::OutcomeColumn), u"Waiting"_s, kWaitMs);
         QVERIFY(desk.offers(u"Close"_s));

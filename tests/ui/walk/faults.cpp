@@ -116,7 +116,8 @@ QString textFault(const QWidget* widget, const QStringList& data) {
         option.initFrom(combo);
         const int room = combo->style()->subControlRect(QStyle::CC_ComboBox, &option, QStyle::SC_ComboBoxEditField, combo).width();
         // Qt sizes a box by the ink of its texts, which is narrower than their advance after a digit such as 1.
-        const int needed = combo->fontMetrics().boundingRect(combo->currentText()).width();
+        const int needed = std::min(combo->fontMetrics().boundingRect(combo->currentText()).width(),
+                                    combo->fontMetrics().horizontalAdvance(combo->currentText()));
         return needed > room && !isData(combo->currentText(), data) ? QStringLiteral("has room for %1, its choice needs %2").arg(room).arg(needed) : QString();
     }
     if (const auto* field = qobject_cast<const QLineEdit*>(widget)) {
