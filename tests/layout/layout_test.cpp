@@ -293,7 +293,8 @@ private slots:
         static const QRegularExpression library(
             u"^(absl|fmt|nanosvg|openssl|librdkafka|re2|google/protobuf|yaml-cpp|curl|gssapi|qt6keychain|fontconfig)/|"
             "^QtCore/qiterator\\.h$|"
-            "^(zlib|zstd|lz4frame|snappy|sqlite3|simdjson|expat|iconv|microhttpd|qcustomplot|immintrin|arm_neon)\\.h$"_s);
+            "^(zlib|zstd|lz4frame|snappy|sqlite3|simdjson|expat|iconv|md4c|microhttpd|qcustomplot)\\.h$|"
+            "^(immintrin|arm_neon)\\.h$"_s);
         static const QRegularExpression inside(u"#include \"embedded-broker/platform/(.*/|native_)|\"/proc/"_s);
         QStringList bad;
         for (const auto& source : sources()) {

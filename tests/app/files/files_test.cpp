@@ -25,7 +25,7 @@ struct Writer {
 const std::array kWriters{
     Writer{"acl export --output", "acl export -o out", "acl export -o out", "work", "work"},
     Writer{"review --report", "review --report out", "review --report out", "work", "work"},
-    Writer{"finding list --report", "finding list --report out", "finding list --report out", "work", "work"},
+    Writer{"finding list", "finding list --report out", "finding list --report out", "work", "work"},
     Writer{"group diagnose --report", "group diagnose billing --report out", "group diagnose billing --report out",
            "work", "work"},
     Writer{"group export --output", "group export billing -o out", "group export billing -o out", "work", "work"},
