@@ -46,7 +46,7 @@ if(TARGET app_desktop)
   list(FILTER operator_tasks_moc INCLUDE REGEX "\\.moc$")
   add_custom_target(app_operator_tasks_moc ALL DEPENDS ${operator_tasks_moc})
   add_dependencies(app_operator_tasks_test app_operator_tasks_moc)
-  samsa_test(app_workspace_test LABEL cluster TIMEOUT 600 SOURCES all_clusters_test.cpp every_page_test.cpp sql_page_test.cpp tab_walk_test.cpp workspace_test.cpp
+  samsa_test(app_workspace_test LABEL cluster TIMEOUT 400 SOURCES all_clusters_test.cpp every_page_test.cpp sql_page_test.cpp tab_walk_test.cpp workspace_test.cpp
     review_page_test.cpp trace_list_test.cpp
     LIBS app_desktop test_layout test_cluster_home test_socks WIDGETS)
   target_compile_definitions(app_workspace_test PRIVATE "SAMSA_BROKER_PATH=\"$<TARGET_FILE:samsa-broker>\""
@@ -125,7 +125,7 @@ if(TARGET samsa-commands AND TARGET samsa-broker)
   samsa_test(app_compare_test LABEL cluster TIMEOUT 240 SOURCES compare_command_test.cpp operations/judge.cpp LIBS test_cluster_home PkgConfig::RDKAFKA)
   target_compile_definitions(app_compare_test PRIVATE "SAMSA_TEST_PROGRAM=\"$<TARGET_FILE:samsa>\"")
   add_dependencies(app_compare_test samsa samsa-broker samsa-registry)
-  samsa_test(app_import_test LABEL cluster TIMEOUT 400 SOURCES import_command_test.cpp piped_import_test.cpp letter_replay_test.cpp produce_command_test.cpp LIBS test_cluster_home)
+  samsa_test(app_import_test LABEL cluster TIMEOUT 240 SOURCES import_command_test.cpp piped_import_test.cpp letter_replay_test.cpp produce_command_test.cpp LIBS test_cluster_home)
   target_compile_definitions(app_import_test PRIVATE "SAMSA_TEST_PROGRAM=\"$<TARGET_FILE:samsa>\"")
   add_dependencies(app_import_test samsa samsa-broker)
   samsa_test(app_resend_test LABEL cluster TIMEOUT 240 SOURCES resend_record_test.cpp LIBS test_cluster_home)
