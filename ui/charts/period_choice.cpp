@@ -16,6 +16,15 @@
 namespace ui::charts {
 namespace {
 
+/// Qt sizes a box by the ink of its texts, but a time that ends in 1 needs more room than its ink.
+class PeriodBox : public QComboBox {
+public:
+    using QComboBox::QComboBox;
+    [[nodiscard]] QSize sizeHint() const override {
+        return QComboBox::sizeHint() + QSize(fontMetrics().horizontalAdvance(u'1') / 2, 0);
+    }
+};
+
 struct NamedPeriod {
     QStringView word;
     qint64 spanMs;
@@ -65,7 +74,7 @@ PeriodChoice::PeriodChoice(TimeAxis* axis, QWidget* parent)
     const QStringList labels{tr("15 min"), tr("1 h"), tr("6 h"), tr("1 d"), tr("7 d"), tr("Range…")};
     m_row = new widgets::SegmentedChoice(labels, this);
     m_row->installEventFilter(this);
-    m_dropDown = new QComboBox(this);
+    m_dropDown = new PeriodBox(this);
     m_dropDown->addItems(labels);
     m_dropDown->setSizeAdjustPolicy(QComboBox::AdjustToContents);
     auto* layout = new QHBoxLayout(this);

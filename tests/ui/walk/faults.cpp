@@ -115,9 +115,7 @@ QString textFault(const QWidget* widget, const QStringList& data) {
         QStyleOptionComboBox option;
         option.initFrom(combo);
         const int room = combo->style()->subControlRect(QStyle::CC_ComboBox, &option, QStyle::SC_ComboBoxEditField, combo).width();
-        // Qt sizes a box by the ink of its texts, which is narrower than their advance after a digit such as 1.
-        const int needed = std::min(combo->fontMetrics().boundingRect(combo->currentText()).width(),
-                                    combo->fontMetrics().horizontalAdvance(combo->currentText()));
+        const int needed = combo->fontMetrics().horizontalAdvance(combo->currentText());
         return needed > room && !isData(combo->currentText(), data) ? QStringLiteral("has room for %1, its choice needs %2").arg(room).arg(needed) : QString();
     }
     if (const auto* field = qobject_cast<const QLineEdit*>(widget)) {
