@@ -22,7 +22,7 @@ struct ProblemText {
 } // namespace
 
 QList<shell::Pill> problemPills(const models::session::TopicsSnapshot& topics, const QString& cluster,
-                                bool listsInternal) {
+                                bool listsInternal, bool seesAll) {
     QList<shell::Pill> pills;
     for (const auto problem : {PartitionProblem::Offline, PartitionProblem::LeaderSilent, PartitionProblem::UnderMinIsr,
                                PartitionProblem::UnderReplicated}) {
@@ -45,7 +45,7 @@ QList<shell::Pill> problemPills(const models::session::TopicsSnapshot& topics, c
                       {cluster, u"topics"_s, {}, {{u"only"_s, isMinIsr ? u"under-min-isr"_s : u"faulty"_s}}}});
     }
     const auto isFine = [](const models::session::Topic& topic) { return !topic.error && topic.health.isExact(); };
-    if (pills.isEmpty() && topics.health.isExact() && !topics.topics.isEmpty() &&
+    if (pills.isEmpty() && seesAll && topics.health.isExact() && !topics.topics.isEmpty() &&
         std::ranges::all_of(topics.topics, isFine))
         pills.append({ProblemText::tr("all replicas in sync"), theme::Tone::Good});
     return pills;

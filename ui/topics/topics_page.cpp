@@ -228,10 +228,10 @@ shell::PageHeader TopicsPage::header() const {
         if (m_place.view.contains(u"only"_s))
             header.pills.append(
                 {tr("Show all topics"), theme::Tone::Accent, {}, {m_place.cluster, u"topics"_s, {}, {}}});
-        header.pills.append(problemPills(*topics, m_place.cluster, listsInternal));
         const auto brokers = m_session->brokers();
-        if (brokers && (brokers->visibility.clusterDenied || !brokers->visibility.hiddenTopics.isEmpty()))
-            header.pills.removeIf([](const shell::Pill& pill) { return pill.tone == theme::Tone::Good; });
+        const bool isLimited =
+            brokers && (brokers->visibility.clusterDenied || !brokers->visibility.hiddenTopics.isEmpty());
+        header.pills.append(problemPills(*topics, m_place.cluster, listsInternal, !isLimited));
         if (const int hidden = brokers ? static_cast<int>(brokers->visibility.hiddenTopics.size()) : 0; hidden > 0)
             header.pills.append({tr("%Ln topic(s) not visible", nullptr, hidden), theme::Tone::Info,
                                  tr("This login is not allowed to describe them, so they are not listed or counted.")});
