@@ -154,17 +154,12 @@ void CausesCard::fitTable() {
     const auto differ = [&rows](QString LetterGroup::* field) {
         return std::ranges::any_of(rows, [&](const auto& row) { return row.group.*field != rows[0].group.*field; });
     };
-    QHash<int, bool> isUseful{{CauseTable::TopicColumn, differ(&LetterGroup::topic)},
-                              {CauseTable::ConsumerColumn, differ(&LetterGroup::consumer)},
-                              {CauseTable::BarColumn, width() >= theme::scaled(this, kBarsWidthMin)}};
+    m_table->setColumnUseful(CauseTable::TopicColumn, differ(&LetterGroup::topic));
+    m_table->setColumnUseful(CauseTable::ConsumerColumn, differ(&LetterGroup::consumer));
+    m_table->setColumnUseful(CauseTable::BarColumn, width() >= theme::scaled(this, kBarsWidthMin));
     for (int column = CauseTable::WaitingColumn; const auto outcome = CauseTable::outcomeOf(column); ++column)
-        isUseful.insert(column,
-                        std::ranges::any_of(rows, [&](const auto& row) { return countOf(row.counts, *outcome) > 0; }));
-    // Only a change is applied, so that the user's own choice of columns stays.
-    for (const auto& [column, isShown] : isUseful.asKeyValueRange())
-        if (m_isUseful.value(column, true) != isShown)
-            m_table->setColumnHidden(column, !isShown);
-    m_isUseful = isUseful;
+        m_table->setColumnUseful(
+            column, std::ranges::any_of(rows, [&](const auto& row) { return countOf(row.counts, *outcome) > 0; }));
     m_table->setNarrow({{u"cause"_s, 180},
                         {u"exception"_s, 170},
                         {u"open"_s, 60},

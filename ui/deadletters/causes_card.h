@@ -42,8 +42,7 @@ private:
     CauseTable* m_causes;
     widgets::TableView* m_table;
     QStringList m_pickedKeys;
-    qint64 m_largest = 1;        ///< The number of messages that fills a bar.
-    QHash<int, bool> m_isUseful; ///< For each column that comes and goes by itself, whether it is shown.
+    qint64 m_largest = 1; ///< The number of messages that fills a bar.
 };
 
 } // namespace ui::deadletters
